@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.federation.FederationMode;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
+import io.mpreg.api.queue.Dedupe;
+import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.node.SimulatedFederation;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A queue of the target that is full or has no owner delays only its own messages. */
 @Tag("slow")
@@ -244,5 +249,33 @@ class ArrivalLinesTest extends FederationFixture {
         world.until(() -> got.size() >= 41);
 
         assertThat(got).isEqualTo(upTo(41));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OFF", "ID"})
+    void aGatewaysCrashRepeatsNoSendWithADedupeId(Dedupe dedupe) {
+        MpregClient a = toThree();
+        QueueClient owner = world.client("b-3").queues();
+        owner.create(QueueSpec.builder(SMALL).dedupe(dedupe).build());
+        List<Integer> got = new ArrayList<>();
+        owner.<Integer>consume(
+                ConsumerSpec.of(SMALL).autoAck(true),
+                Integer.class,
+                one -> {
+                    if (got.isEmpty()) {
+                        world.network().isolate("b-1");
+                    }
+                    got.add(one.body());
+                });
+        world.advance(2_000);
+        a.queues().send(SMALL, QueueMessage.of(0).dedupeId("same"));
+        world.until(() -> !got.isEmpty());
+        world.kill("b-1");
+        assertThat(queued("a", "b")).isOne();
+        a.queues().send(SMALL, QueueMessage.of(1).dedupeId("same"));
+
+        world.until(() -> queued("a", "b") == 0);
+
+        assertThat(got).isEqualTo(upTo(dedupe == Dedupe.ID ? 1 : 2));
     }
 }

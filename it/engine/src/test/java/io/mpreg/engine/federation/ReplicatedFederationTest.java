@@ -217,7 +217,7 @@ class ReplicatedFederationTest extends FederationFixture {
         MpregClient a = startTarget("b-1");
         bind("b-2", "quakes.jobs", "none");
         // A queue does not deduplicate this send, so only the gateway's ids do.
-        a.queues().send("quakes.jobs", QueueMessage.of(0).dedupeId("any"));
+        a.queues().send("quakes.jobs", QueueMessage.of(0).guarantee(Guarantee.QUORUM));
         while (world.link("b-1", "a").received() == 0) {
             world.advance(1);
         }

@@ -1,11 +1,13 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.Correlation;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
@@ -228,9 +230,10 @@ final class ClientSends {
      */
     private CompletableFuture<SendReceipt> sendAdditional(
             String queue, QueueMessage message, QueueSend copy) {
+        DeliveryTerms terms = isArrival(message) ? arriving(queue, copy.terms()) : copy.terms();
         return placement.send(
                 queue,
-                copy.asAdditional(),
+                new QueueSend(copy.id(), copy.content(), terms, copy.ownLife()).asAdditional(),
                 message.park() ? SendOptions.PARKED : SendOptions.PLAIN,
                 false);
     }
@@ -251,13 +254,38 @@ final class ClientSends {
                                 queue,
                                 send.id(),
                                 send.content(),
-                                send.terms(),
+                                arriving(queue, send.terms()),
                                 send.ownLife(),
                                 creates ? permissions : null,
                                 false,
                                 "",
                                 0,
                                 send.additional()));
+    }
+
+    /*
+     * Returns the terms of a message from another cluster. With EXACTLY_ONCE the queue stores the
+     * id with the message, which covers a crash before the gateway has stored it. That guarantee
+     * would also put a dedupe id into effect, so the id is left out. A queue that deduplicates by
+     * such ids needs no change.
+     */
+    private DeliveryTerms arriving(String queue, DeliveryTerms terms) {
+        return terms.guarantee() != Guarantee.AT_LEAST_ONCE
+                        || (terms.dedupeId().isPresent() && mayDedupeById(queue))
+                ? terms
+                : terms.onceByMessageId();
+    }
+
+    private boolean mayDedupeById(String queue) {
+        return placement
+                .settings(queue)
+                .map(known -> known.dedupe() == Dedupe.ID)
+                .orElseGet(
+                        () ->
+                                !placement.knowsAll()
+                                        || TemporaryQueue.isTemporary(queue)
+                                        || served.settings(served.implicit(queue), null).dedupe()
+                                                == Dedupe.ID);
     }
 
     private static boolean namesCluster(QueueMessage message) {
@@ -314,16 +342,12 @@ final class ClientSends {
                 drive);
     }
 
-    /*
-     * Applies the send defaults for applications. A message from another cluster also gets the park
-     * option and, if it is AT_LEAST_ONCE without a deduplication id, becomes EXACTLY_ONCE. The
-     * node's own messages stay unchanged.
-     */
+    /* Applies the send defaults for applications. The node's own messages stay unchanged. */
     private QueueMessage withEffectiveTerms(QueueMessage message) {
         if (context.caller().origin() == Caller.Origin.NODE) {
             return message;
         }
-        return exported.port().arriving(context.caller(), shared.settings.sends().applyTo(message));
+        return shared.settings.sends().applyTo(message);
     }
 
     /*

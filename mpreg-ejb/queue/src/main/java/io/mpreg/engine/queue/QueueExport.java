@@ -81,9 +81,4 @@ public interface QueueExport {
     default CompletableFuture<SendReceipt> deliver(OrderedSends.Send send) {
         throw new IllegalStateException("nothing arrives for " + send.queue());
     }
-
-    /** Returns a message with the guarantee that it needs if it comes from another cluster. */
-    default QueueMessage arriving(Caller sender, QueueMessage message) {
-        return message;
-    }
 }

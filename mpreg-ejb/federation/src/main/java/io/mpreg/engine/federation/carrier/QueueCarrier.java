@@ -1,7 +1,6 @@
 package io.mpreg.engine.federation.carrier;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Priority;
@@ -301,21 +300,6 @@ public final class QueueCarrier implements QueueExport {
     @Override
     public CompletableFuture<SendReceipt> deliver(OrderedSends.Send send) {
         return held.deliver(ForeignIdentity.source(send.content().headers()).orElseThrow(), send);
-    }
-
-    /*
-     * With EXACTLY_ONCE the queue stores the id with the message, which covers a crash before the
-     * gateway has stored it.
-     */
-    @Override
-    public QueueMessage arriving(Caller sender, QueueMessage message) {
-        if (!ForeignIdentity.isForeign(sender)) {
-            return message;
-        }
-        QueueMessage parking = message.park(true);
-        return message.guarantee() == Guarantee.AT_LEAST_ONCE && message.dedupeId().isEmpty()
-                ? parking.guarantee(Guarantee.EXACTLY_ONCE)
-                : parking;
     }
 
     /** Sends a message of another cluster. */

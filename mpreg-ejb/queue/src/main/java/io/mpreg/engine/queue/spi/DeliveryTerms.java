@@ -119,6 +119,18 @@ public record DeliveryTerms(
         return isDirected() ? atLeastOnce() : this;
     }
 
+    /** Returns these terms for a message that is a duplicate only of one with its message id. */
+    public DeliveryTerms onceByMessageId() {
+        return new DeliveryTerms(
+                Guarantee.EXACTLY_ONCE,
+                priority,
+                notBefore,
+                expiresAt,
+                orderingKey,
+                Optional.empty(),
+                1);
+    }
+
     DeliveryTerms atLeastOnce() {
         return new DeliveryTerms(
                 Guarantee.AT_LEAST_ONCE, priority, notBefore, expiresAt, orderingKey, dedupeId, 1);
