@@ -26,10 +26,11 @@ final class CommitSteps extends SimulatedNodes {
     }
 
     CommitSteps(long seed, int segmentBytes) {
-        super(
-                seed,
-                Map.of("mpreg.node.cluster", "lab"),
-                new NodeDisks(NodeDisks.Queues.JOURNAL, 1 << 20, seed));
+        this(seed, segmentBytes, Map.of("mpreg.node.cluster", "lab"));
+    }
+
+    CommitSteps(long seed, int segmentBytes, Map<String, String> keys) {
+        super(seed, keys, new NodeDisks(NodeDisks.Queues.JOURNAL, 1 << 20, seed));
         disks().journalSegment = segmentBytes;
         start("a", "b", "c");
     }

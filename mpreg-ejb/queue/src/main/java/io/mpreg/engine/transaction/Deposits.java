@@ -1,7 +1,9 @@
 package io.mpreg.engine.transaction;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
-import io.mpreg.concurrent.RateLimit;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
@@ -15,7 +17,6 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.io.ByteArrayOutputStream;
-import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -29,20 +30,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * One node's access to the deposits. Every node has them on its heap, so together they may take an
- * eighth of its memory.
+ * One node's access to the deposits. Every node has them on its heap, so new transactions are
+ * refused while they take an eighth of its memory.
  *
  * <p><b>Threads.</b> Thread-safe. The methods that return a {@link Deposit} from the leader block.
  */
 final class Deposits implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(Deposits.class.getName());
 
     private static final Duration PATIENCE = Duration.ofSeconds(8);
     private static final int PART_BYTES = 128 << 10;
     private static final int MEMORY_PART = 8;
+    private static final long RETRY_AFTER_MS = 1_000;
 
     private final Cluster cluster;
     private final Registry registry;
@@ -50,7 +52,7 @@ final class Deposits implements AutoCloseable {
     private final MemoryAccount account;
     private final long maxBytes;
     private final boolean startedEmpty;
-    private final RateLimit warnings;
+
     private final Set<String> ids = ConcurrentHashMap.newKeySet();
     private final Map<String, Integer> sizes = new ConcurrentHashMap<>();
     private final AtomicLong bytes = new AtomicLong();
@@ -63,7 +65,7 @@ final class Deposits implements AutoCloseable {
         this.startedEmpty = registry.isFresh();
         this.account = memory.account("deposits");
         this.maxBytes = memory.limit() / MEMORY_PART;
-        this.warnings = new RateLimit(Duration.ofMinutes(1), platform.clock()::nanos);
+
         Questions questions = cluster.questions();
         this.leader = new LeaderQuestions(registry, questions, platform, PATIENCE);
         LeaderService<DepositKeeper> keeper =
@@ -111,19 +113,46 @@ final class Deposits implements AutoCloseable {
         return registry.decider().isPresent();
     }
 
-    /** Deposits the notes of a transaction. Returns empty if there is no room for them. */
-    Optional<Deposit> store(Ulid id, List<byte[]> notes) {
-        if (bytes.get() + notes.stream().mapToLong(note -> note.length).sum() > maxBytes) {
-            withoutRoom.increment();
-            if (warnings.allows()) {
-                LOG.log(
-                        Logger.Level.WARNING,
-                        "transaction {0} is on this node''s disk only, because the open transactions of the cluster would exceed {1} bytes; make them smaller, or raise mpreg.node.memory",
-                        id,
-                        maxBytes);
-            }
-            return Optional.empty();
+    /** Waits for an election, and returns whether there is a leader. */
+    boolean awaitLeader() {
+        return await(this::hasLeader);
+    }
+
+    private boolean await(BooleanSupplier condition) {
+        return condition.getAsBoolean()
+                || cluster.await(cluster.workers().until(condition, PATIENCE));
+    }
+
+    /**
+     * Waits until the registry can take a new transaction, or refuses that. Its size does not
+     * count, because one that is larger than all the room could never commit.
+     */
+    void admit() {
+        if (await(() -> hasLeader() && bytes.get() < maxBytes)) {
+            return;
         }
+        if (!hasLeader()) {
+            throw lackOfLeader();
+        }
+        withoutRoom.increment();
+        throw MpregLimitException.refusal(
+                "the open transactions of replicated queues fill their "
+                        + maxBytes
+                        + " bytes in the registry; decide those that wait, or raise mpreg.node.memory",
+                maxBytes,
+                RETRY_AFTER_MS);
+    }
+
+    MpregException lackOfLeader() {
+        return MpregException.of(
+                ErrorCode.UNAVAILABLE,
+                "a transaction of a replicated queue needs a copy in the registry: "
+                        + registry.whyUndecided(),
+                Map.of("uncertain", false, "retryAfterMs", RETRY_AFTER_MS));
+    }
+
+    /** Deposits the notes of a transaction that is admitted or confirmed, even beyond the room. */
+    Optional<Deposit> store(Ulid id, List<byte[]> notes) {
         byte[] all = BinaryWriter.record(out -> out.list(notes, (note, to) -> to.sized(note)));
         int parts = (all.length + PART_BYTES - 1) / PART_BYTES;
         Optional<Deposit> deposit = Optional.empty();

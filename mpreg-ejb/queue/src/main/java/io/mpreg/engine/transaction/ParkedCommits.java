@@ -7,8 +7,6 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.engine.topic.QueueKind;
-import io.mpreg.wire.text.LogText;
-import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,12 +23,21 @@ import java.util.stream.Stream;
  * out as repetitions unless this node still has them.
  */
 final class ParkedCommits {
-    private static final Logger LOG = System.getLogger(ParkedCommits.class.getName());
+    private final Ulid id;
+    private final List<byte[]> notes;
+    private final Set<Ulid> messages;
+    private final TransactionServices services;
 
-    private ParkedCommits() {}
+    private ParkedCommits(
+            Ulid id, List<byte[]> notes, Set<Ulid> messages, TransactionServices services) {
+        this.id = id;
+        this.notes = notes;
+        this.messages = messages;
+        this.services = services;
+    }
 
-    /** Blocks if there is anything to deposit. The commit stands, whatever happens here. */
-    static void deposit(
+    /** Returns the parked messages of a commit, if it has any. */
+    static Optional<ParkedCommits> of(
             PreparedTransaction committed,
             Stream<DeferredSends.Reservation> sent,
             TransactionServices services) {
@@ -41,7 +48,7 @@ final class ParkedCommits {
                                                 && QueueKind.of(send.name()).isShared())
                         .toList();
         if (replicated.isEmpty()) {
-            return;
+            return Optional.empty();
         }
         Set<Ulid> parked =
                 services.store()
@@ -52,8 +59,8 @@ final class ParkedCommits {
                                                 .collect(Collectors.toSet()),
                                 Set::of)
                         .keySet();
-        if (parked.isEmpty() || !committed.deposit.isPossible()) {
-            return;
+        if (parked.isEmpty()) {
+            return Optional.empty();
         }
         // The parked messages, which wait on this node because their queue cannot take them yet,
         // are stored in the cluster registry as a transaction of their own. That needs an id other
@@ -103,16 +110,24 @@ final class ParkedCommits {
                         Optional.empty(),
                         new TransactionWork(sends, List.of()));
         notes.addAll(0, TransactionNotes.head(head, List.of(), false));
+        return Optional.of(new ParkedCommits(id, notes, parked, services));
+    }
+
+    /** Deposits the messages unless they have left, and returns the failure that needs a retry. */
+    Optional<MpregException> deposit() {
+        if (services.store().unconfirmed(() -> messages, Set::of).isEmpty()) {
+            return Optional.empty();
+        }
         Deposits deposits = services.deposits().orElseThrow();
+        if (!deposits.hasLeader()) {
+            return Optional.of(deposits.lackOfLeader());
+        }
         try {
             deposits.store(id, notes)
                     .ifPresent(stored -> deposits.claim(id, Deposit.Decision.COMMIT));
+            return Optional.empty();
         } catch (MpregException e) {
-            LOG.log(
-                    Logger.Level.WARNING,
-                    "the parked messages of transaction {0} are on this node''s disk only: {1}",
-                    committed.id,
-                    LogText.of(e.getMessage()));
+            return Optional.of(e);
         }
     }
 }

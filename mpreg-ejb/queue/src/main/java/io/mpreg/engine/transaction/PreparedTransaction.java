@@ -83,6 +83,9 @@ final class PreparedTransaction {
     /** The decision of an atomic commit, which stays as the record of its id. */
     private @Nullable Long executed;
 
+    /** The parked messages of its commit, until they are deposited or have left. */
+    private Optional<ParkedCommits> parked = Optional.empty();
+
     private long bytes;
 
     /** The time from which its messages age, once it has committed. */
@@ -244,9 +247,7 @@ final class PreparedTransaction {
                 && operations.isVolatile()) {
             decision = Durability.OS;
         }
-        if (depositNoted) {
-            deposit.noted();
-        }
+
         // A deposit is a copy of the transaction in the cluster registry, from which another node
         // can finish it. An atomic commit that only sends, and to a single queue, needs none,
         // because no other queue depends on its outcome. If that queue is replicated and cannot
@@ -260,7 +261,17 @@ final class PreparedTransaction {
                                         .distinct()
                                         .count()
                                 > 1;
-        if ((depositNoted || (spans && needsDeposit(queues(parts)))) && !storeDeposit(parts)) {
+        boolean replicated = spans && queues(parts).anyMatch(services.store()::isReplicated);
+        // Startup code must not wait for a cluster that its node may join only afterwards.
+        boolean required = replicated && services.store().hasJoined() && !operations.isEarly();
+        if (required) {
+            services.deposits().orElseThrow().admit();
+        }
+        if (depositNoted) {
+            deposit.noted();
+        }
+        if ((required || depositNoted || (replicated && deposit.isPossible()))
+                && !storeDeposit(parts)) {
             deposit.abandon();
             throw TransactionMessages.inUse(id);
         }
@@ -453,10 +464,17 @@ final class PreparedTransaction {
             }
             state = State.QUEUED;
             if (!deposit.isOpen()) {
-                ParkedCommits.deposit(this, operations.sends(), services);
+                parked = ParkedCommits.of(this, operations.sends(), services);
+                if (parked.isPresent() && !recovered && services.store().hasJoined()) {
+                    services.deposits().orElseThrow().awaitLeader();
+                }
             }
         }
-        Optional<MpregException> delay = operations.dispatch(age);
+        Optional<MpregException> undeposited = parked.flatMap(ParkedCommits::deposit);
+        if (undeposited.isEmpty()) {
+            parked = Optional.empty();
+        }
+        Optional<MpregException> delay = operations.dispatch(age).or(() -> undeposited);
         if (delay.isEmpty() && state == State.QUEUED) {
             // Removing the operations' journal notes needs no disk sync. If they survive a crash,
             // the restart also finds the commit decision, so it does not store the messages again.
