@@ -210,6 +210,30 @@ class StreamRetentionTest {
     }
 
     @Test
+    void aMessageThatDiesAgainGetsAnotherDeadLetterAfterASeekButNotAfterACrash() {
+        node.create();
+        node.send(1);
+        Inbox inbox = node.holding(fromFirst("a"));
+        node.store.writesLeft = 2;
+        inbox.last().nack(Refusal.deadLetter("first"));
+        node.settle();
+        node.crash();
+
+        inbox = node.holding(group("a"));
+        inbox.last().nack(Refusal.deadLetter("after the crash"));
+        node.settle();
+        assertThat(node.info().groups()).containsExactly(new StreamInfo.Group("a", 1, 0, 0));
+        node.client.seek("s", "a", StreamPosition.FIRST);
+        node.settle();
+        inbox.last().nack(Refusal.deadLetter("after the seek"));
+        node.settle();
+
+        assertThat(letters())
+                .extracting(DeadLetter::reason)
+                .containsExactly("first", "after the seek");
+    }
+
+    @Test
     void aDeadLetterWaitsForSpaceWithoutSpinning() {
         node.create();
         node.send(3);

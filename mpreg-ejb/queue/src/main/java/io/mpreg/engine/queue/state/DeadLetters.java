@@ -170,6 +170,20 @@ public final class DeadLetters {
                 .toList();
     }
 
+    /** Returns the number that the next dead letter gets. */
+    long nextNumber() {
+        return numbers;
+    }
+
+    /** Returns the references of a group's dead letters with an id that came before a number. */
+    List<Long> before(long number, int group, Ulid id) {
+        return lettersOf(group).values().stream()
+                .takeWhile(dead -> dead.number < number)
+                .filter(dead -> dead.copy.id().equals(id))
+                .map(dead -> dead.copy.ref)
+                .toList();
+    }
+
     boolean isTwiceTheLimit(ConsumerGroup group) {
         return size(group) >= 2L * limit;
     }

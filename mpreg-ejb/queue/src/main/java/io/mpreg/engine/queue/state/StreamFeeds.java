@@ -40,6 +40,9 @@ public final class StreamFeeds {
     private long first;
     private int imports;
 
+    /** The number of dead letters that were here before the first copy died; -1 until then. */
+    private long inheritedLetters = -1;
+
     // The offset and send time of the oldest message that any group has yet to load. The
     // retention's tick refreshes them, for the age of the backlog. The offset is -1 if unknown.
     private long oldestOffset = -1;
@@ -254,6 +257,14 @@ public final class StreamFeeds {
     }
 
     // Dead letters
+
+    /** Returns the dead letters that an earlier start or owner may have stored for a dying copy. */
+    public List<Long> earlierLetters(DyingCopy dying) {
+        if (inheritedLetters < 0) {
+            inheritedLetters = copies.dead.nextNumber();
+        }
+        return copies.dead.before(inheritedLetters, dying.group().bit, dying.copy().id());
+    }
 
     /** Lists the stored message of a dying copy as a dead letter, unless its group is deleted. */
     public void bury(DyingCopy dying, long ref, StoredMessage letter) {

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Three writes follow each other: the message, its cause, and the cursor. The message is for no
  * group, so a start drops it unless it finds the cause. Until the third write the offset is open,
- * and a crash delivers the message again. The windows bound the letters that wait here.
+ * and a crash delivers the message again. If it dies again, it keeps its first dead letter. The
+ * windows bound the letters that wait here.
  *
  * <p><b>Threads.</b> Thread-safe. One worker at a time reads and writes.
  */
@@ -145,7 +146,22 @@ final class LetterWriter {
         }
     }
 
+    /* The content has the epoch, so a message that dies again after a seek is not taken for it. */
+    private boolean hasContent(long ref, MessageContent content) {
+        try {
+            return context.queues().read(ref).equals(content);
+        } catch (MpregException e) {
+            // That letter is damaged or has just been removed, so a new one is needed.
+            return false;
+        }
+    }
+
     private void put(Letter letter, StoredHead head, MessageContent content) {
+        if (queue.call(state -> state.streamFeeds().earlierLetters(letter.dying)).stream()
+                .anyMatch(ref -> hasContent(ref, content))) {
+            end(letter, true);
+            return;
+        }
         StoredMessage message =
                 new StoredMessage(
                         new StoredHead(head.queue(), head.id(), head.sentAt(), head.terms(), 0),
