@@ -53,6 +53,9 @@ final class ParkedMessages implements SendForwarder.Route {
     /** The position at which the last parked send has left. */
     private final AtomicLong lastParked = new AtomicLong();
 
+    /** The position at which the messages of all commits that have returned have left. */
+    private final AtomicLong lastCommitted = new AtomicLong();
+
     private final ConcurrentLinkedQueue<Flush> flushes = new ConcurrentLinkedQueue<>();
     private volatile long usedAt;
 
@@ -81,6 +84,8 @@ final class ParkedMessages implements SendForwarder.Route {
         this.usedAt = context.now();
         this.forwarder = new SendForwarder(queue, loop);
         lastParked.set(size());
+        // The store does not tell the messages of commits from parked sends.
+        lastCommitted.set(size());
     }
 
     void wake() {
@@ -107,6 +112,26 @@ final class ParkedMessages implements SendForwarder.Route {
                     storing.decrementAndGet();
                     wake();
                 });
+    }
+
+    /** Returns the position behind the newest message. */
+    long end() {
+        return forwarder.end();
+    }
+
+    /** Keeps later sends behind the messages of a commit, which end at a position. */
+    void committed(long position) {
+        lastParked.accumulateAndGet(position, Math::max);
+        lastCommitted.accumulateAndGet(position, Math::max);
+    }
+
+    /** Returns whether messages of a commit wait here. Those of an old folder stop nobody. */
+    boolean hasCommitAhead() {
+        return forwarder.position() < lastCommitted.get() && !queue.isFrozen();
+    }
+
+    Optional<MpregException> refusal() {
+        return Optional.ofNullable(stalledBy);
     }
 
     /** Returns a future that completes when the present messages have left, or cannot leave now. */

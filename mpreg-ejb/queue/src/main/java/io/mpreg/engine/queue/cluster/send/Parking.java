@@ -28,6 +28,7 @@ import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -112,14 +113,18 @@ public final class Parking implements ParkedSends {
 
     @Override
     public void forward(Collection<String> targets) {
+        Map<ParkedMessages, Long> ends = new LinkedHashMap<>();
+        targets.stream()
+                .map(byTarget::get)
+                .filter(Objects::nonNull)
+                .forEach(parked -> ends.put(parked, parked.end()));
         context.awaitDone(
                 CompletableFuture.allOf(
-                        targets.stream()
-                                .map(byTarget::get)
-                                .filter(Objects::nonNull)
+                        ends.keySet().stream()
                                 .map(ParkedMessages::flush)
                                 .toArray(CompletableFuture<?>[]::new)),
                 context.settings().ownerWait());
+        ends.forEach(ParkedMessages::committed);
     }
 
     @Override
@@ -247,6 +252,11 @@ public final class Parking implements ParkedSends {
     public boolean isAhead(String target) {
         ParkedMessages parked = byTarget.get(target);
         return parked != null && parked.isAhead();
+    }
+
+    /** Returns the parking queue of a target if it has a commit that no send may overtake. */
+    Optional<ParkedMessages> commitAhead(String target) {
+        return Optional.ofNullable(byTarget.get(target)).filter(ParkedMessages::hasCommitAhead);
     }
 
     /** Returns whether later sends had better wait than be parked too, so that the parking ends. */

@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -209,7 +210,28 @@ final class SendLine {
             sends.fail(waiting.remove(), location.refusal(queue, oldest.uncertain));
             return true;
         }
+        Optional<MpregException> full = commitAhead(oldest).flatMap(ParkedMessages::refusal);
+        if (to != null && full.isPresent()) {
+            sends.refused.increment();
+            sends.fail(waiting.remove(), full.get());
+            return true;
+        }
         return to != null && !behind && context.now() >= resumeAt && launch(to);
+    }
+
+    /*
+     * Returns the parked commit for which a send waits, or with which it is refused. An uncertain
+     * send may be stored already, and other receivers have the message of a copy, so these go on if
+     * the queue is full.
+     */
+    private Optional<ParkedMessages> commitAhead(OpenSend send) {
+        boolean refusable = !send.uncertain && !send.options.admitted() && !send.send.additional();
+        return sends.parking
+                .commitAhead(queue)
+                .filter(
+                        parked ->
+                                send.send.terms().guarantee() != Guarantee.FIRE_AND_FORGET
+                                        && (refusable || parked.refusal().isEmpty()));
     }
 
     private boolean parks(OpenSend send) {
@@ -238,7 +260,9 @@ final class SendLine {
         while (!waiting.isEmpty()
                 && batch.size() < SendBatch.MAX_ITEMS
                 && bytes < SendBatch.FULL_BYTES
-                && !(parkedAhead && parks(waiting.element()))) {
+                && !(parkedAhead
+                        && (parks(waiting.element())
+                                || commitAhead(waiting.element()).isPresent()))) {
             OpenSend next = waiting.remove();
             batch.add(next);
             items.add(next.item(sends.full.areAnnounced()));
