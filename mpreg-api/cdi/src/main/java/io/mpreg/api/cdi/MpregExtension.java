@@ -79,6 +79,7 @@ import jakarta.interceptor.InterceptorBinding;
 import java.security.CodeSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -499,16 +500,16 @@ public class MpregExtension implements Extension {
      * which a call needs to create an EJB or another unmanaged instance.
      */
     private void observeStop(AfterBeanDiscovery discovery) {
-        discovery
-                .addObserverMethod()
-                .observedType(Shutdown.class)
-                .priority(Integer.MAX_VALUE)
-                .notifyWith(event -> gate.close());
-        discovery
-                .addObserverMethod()
-                .observedType(Object.class)
-                .addQualifier(BeforeDestroyed.Literal.APPLICATION)
-                .notifyWith(event -> stop());
+        discovery.addObserverMethod(
+                new StopObserver(
+                        getClass(), Shutdown.class, Set.of(), Integer.MAX_VALUE, gate::close));
+        discovery.addObserverMethod(
+                new StopObserver(
+                        getClass(),
+                        Object.class,
+                        Set.of(BeforeDestroyed.Literal.APPLICATION),
+                        ObserverMethod.DEFAULT_PRIORITY,
+                        this::stop));
     }
 
     void stopped(@Observes BeforeShutdown shutdown) {

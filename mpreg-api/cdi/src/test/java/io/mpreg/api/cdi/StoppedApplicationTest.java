@@ -11,6 +11,7 @@ import io.mpreg.api.topic.SharedSubscription;
 import io.mpreg.api.topic.SubscriptionOptions;
 import io.mpreg.wire.topic.ListenerStop;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Unmanaged;
@@ -106,6 +107,25 @@ class StoppedApplicationTest {
             call.join();
 
             assertThat(node.stopped).containsExactly("call", "application with registrations []");
+        }
+    }
+
+    /** WildFly's wrapper of an observer in an EAR calls that form. */
+    @Test
+    void theOlderFormOfNotifyStopsTheMethods() throws Exception {
+        try (MemoryNode node = MemoryNode.published("n");
+                SeContainer container = Container.of(Billing.class)) {
+            node.awaitRegistration();
+            Runnable late = node.topics.lateMessage("bills", Payload.json("\"late\""));
+            Object event = new Object();
+
+            container
+                    .getBeanManager()
+                    .resolveObserverMethods(event, BeforeDestroyed.Literal.APPLICATION)
+                    .forEach(observer -> observer.notify(event));
+
+            late.run();
+            assertThat(node.topics.failures).singleElement().isInstanceOf(ListenerStop.class);
         }
     }
 }
