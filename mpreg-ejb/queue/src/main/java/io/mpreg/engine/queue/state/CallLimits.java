@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * The room in the queue of a function. Guarded by the queue's lock.
  *
  * <p>A function keeps its message until those that it publishes are stored, so a full queue in a
- * chain could never drain. Such messages have a reserve beyond the limits, and count against no
- * user's share.
+ * chain could never drain. Such messages have a reserve beyond the limits, of which each user has a
+ * share too. A user's messages in the reserve leave the room within the limits to the others.
  */
 public final class CallLimits {
     /** The reserve: this number of messages, and half the limit of bytes. */
@@ -54,7 +54,9 @@ public final class CallLimits {
     void admit(QueueSubscription function, Headers headers) {
         SubscriptionLimits limits = function.limits();
         boolean chained = isChained(headers);
-        if (capacity.messages().taken() - (chained ? CHAINED_MESSAGES : 0) >= limits.messages()
+        long beyond = capacity.messages().taken() - limits.messages();
+        if (beyond >= CHAINED_MESSAGES
+                || (!chained && beyond >= 0 && beyond >= beyondShares(function))
                 || capacity.bytes().taken() - (chained ? limits.bytes() / 2 : 0)
                         >= limits.bytes()) {
             throw MpregLimitException.refusal(
@@ -64,7 +66,7 @@ public final class CallLimits {
                     RETRY_AFTER_MS);
         }
         Share share = user(headers).map(shares::get).orElse(null);
-        int perUser = function.function().orElseThrow().perUser();
+        long perUser = perUser(function, chained);
         if (share != null && share.messages >= perUser) {
             throw MpregLimitException.refusal(
                     "function '%s' has %s waiting calls of this user, which is the limit for one (mpreg.security.user-share)"
@@ -74,8 +76,21 @@ public final class CallLimits {
         }
     }
 
-    /** Returns the users who have used up a share of this size. */
-    public Set<String> usersAt(int perUser) {
+    private static long perUser(QueueSubscription function, boolean chained) {
+        long share = function.function().orElseThrow().perUser();
+        return chained ? share + share * CHAINED_MESSAGES / function.limits().messages() : share;
+    }
+
+    private long beyondShares(QueueSubscription function) {
+        long perUser = perUser(function, false);
+        return shares.values().stream()
+                .mapToLong(share -> Math.max(0, share.messages - perUser))
+                .sum();
+    }
+
+    /** Returns the users who have used up their share, with or without that of the reserve. */
+    public Set<String> usersAtLimit(QueueSubscription function, boolean chained) {
+        long perUser = perUser(function, chained);
         return shares.values().stream()
                 .filter(share -> share.messages >= perUser)
                 .map(share -> share.user)
@@ -121,7 +136,7 @@ public final class CallLimits {
 
     /** Returns the user against whose share a message counts. */
     public static Optional<String> user(Headers headers) {
-        return isChained(headers) ? Optional.empty() : headers.principal().map(Caller::folded);
+        return headers.principal().map(Caller::folded);
     }
 
     private static boolean isChained(Headers headers) {

@@ -57,25 +57,35 @@ public final class FullQueues {
      *
      * @param takesChains whether it still has a reserve for messages of a chain
      * @param users the users whose shares of a function are full; empty if it refuses everybody
+     * @param chainUsers the users whose shares of the reserve are full too
      */
-    private record Verdict(MpregException refusal, boolean takesChains, Set<String> users) {
+    private record Verdict(
+            MpregException refusal,
+            boolean takesChains,
+            Set<String> users,
+            Set<String> chainUsers) {
 
         static Verdict read(byte[] bytes) {
             BinaryReader in = BinaryReader.record(bytes);
             return new Verdict(
-                    ErrorCodec.read(in), in.flag(), Set.copyOf(in.list(BinaryReader::text)));
+                    ErrorCodec.read(in),
+                    in.flag(),
+                    Set.copyOf(in.list(BinaryReader::text)),
+                    Set.copyOf(in.list(BinaryReader::text)));
         }
 
         void write(BinaryWriter out) {
             ErrorCodec.write(out, refusal);
             out.flag(takesChains);
             out.texts(users);
+            out.texts(chainUsers);
         }
 
         boolean refuses(Headers headers) {
-            return users.isEmpty()
-                    ? !(takesChains && headers.get(Headers.CHAIN).isPresent())
-                    : CallLimits.user(headers).filter(users::contains).isPresent();
+            Optional<String> user = CallLimits.user(headers);
+            return headers.get(Headers.CHAIN).isPresent()
+                    ? !takesChains || user.filter(chainUsers::contains).isPresent()
+                    : users.isEmpty() || user.filter(users::contains).isPresent();
         }
     }
 
@@ -166,6 +176,7 @@ public final class FullQueues {
                 before == null
                         || before.takesChains != verdict.takesChains
                         || !before.users.equals(verdict.users)
+                        || !before.chainUsers.equals(verdict.chainUsers)
                         || !Objects.equals(
                                 before.refusal.details().get("limit"),
                                 verdict.refusal.details().get("limit"));
@@ -177,22 +188,37 @@ public final class FullQueues {
 
     private static Optional<Verdict> verdict(LiveQueue queue) {
         return refusal(queue, PLAIN)
-                .map(why -> new Verdict(why, refusal(queue, CHAINED).isEmpty(), Set.of()))
-                .or(
-                        () ->
-                                queue.definition()
-                                        .subscription()
-                                        .flatMap(QueueSubscription::function)
-                                        .flatMap(terms -> ofShares(queue, terms.perUser())));
+                .map(
+                        why ->
+                                new Verdict(
+                                        why,
+                                        refusal(queue, CHAINED).isEmpty(),
+                                        Set.of(),
+                                        usersAtLimit(queue, true)))
+                .or(() -> ofShares(queue));
     }
 
-    private static Optional<Verdict> ofShares(LiveQueue queue, int perUser) {
-        Set<String> users = queue.call(state -> state.subscription().calls().usersAt(perUser));
+    private static Set<String> usersAtLimit(LiveQueue queue, boolean chained) {
+        return queue.definition()
+                .subscription()
+                .filter(QueueSubscription::ofFunction)
+                .map(
+                        function ->
+                                queue.call(
+                                        state ->
+                                                state.subscription()
+                                                        .calls()
+                                                        .usersAtLimit(function, chained)))
+                .orElse(Set.of());
+    }
+
+    private static Optional<Verdict> ofShares(LiveQueue queue) {
+        Set<String> users = usersAtLimit(queue, false);
         return users.stream()
                 .flatMap(
                         user -> refusal(queue, probe(Headers.of(Headers.PRINCIPAL, user))).stream())
                 .findAny()
-                .map(why -> new Verdict(why, true, users));
+                .map(why -> new Verdict(why, true, users, usersAtLimit(queue, true)));
     }
 
     private static Optional<MpregException> refusal(LiveQueue queue, QueueSend probe) {
