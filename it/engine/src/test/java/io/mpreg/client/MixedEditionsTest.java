@@ -3,8 +3,10 @@ package io.mpreg.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.edition.Edition;
@@ -24,10 +26,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Applications of different editions that reach one node through the protocol. */
 class MixedEditionsTest {
@@ -135,5 +141,40 @@ class MixedEditionsTest {
 
         await().untilAsserted(
                         () -> assertThat(read).containsExactlyInAnyOrder(1, "by 0.2", "by 0.5"));
+    }
+
+    /** In an older edition a failure would end the message, so it is only postponed. */
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({"0.5,true,1", "0.5,false,1", "0.4,true,0", "0.4,false,0"})
+    void theLostProviderOfANestedCallCostsATryOnlyWithRetries(
+            String edition, boolean remote, int failed) {
+        MpregClient shop =
+                remote
+                        ? client(edition)
+                        : node.node.client(
+                                "shop",
+                                Codecs.inEdition(
+                                        new ApplicationCodec.Unbound(Codecs.plain()),
+                                        Edition.of(edition)),
+                                Runnable::run);
+        AtomicInteger tries = new AtomicInteger();
+        shop.rpc()
+                .register(
+                        FunctionSpec.named("tax"),
+                        call -> {
+                            throw MpregException.of(ErrorCode.PROVIDER_UNREACHABLE, "gone");
+                        });
+        shop.rpc()
+                .register(
+                        FunctionSpec.named("bill").topics("orders"),
+                        call -> tries.incrementAndGet() == 1 ? shop.rpc().call("tax") : 0);
+
+        shop.topics()
+                .publish(Publication.on("orders").payload(1).guarantee(Guarantee.AT_LEAST_ONCE));
+
+        await().until(() -> tries.get() == 2);
+        assertThat(shop.queues().info("mpreg.durable.function.bill").orElseThrow().stats().failed())
+                .isEqualTo(failed);
     }
 }

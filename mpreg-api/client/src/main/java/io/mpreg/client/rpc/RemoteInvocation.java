@@ -8,6 +8,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.FunctionHandler;
@@ -192,7 +193,7 @@ final class RemoteInvocation implements RpcContext, WaitingCall {
         if (CallDenial.is(thrown)) {
             fail(FunctionFailure.fault(ThrownFailures.message(thrown), CallDenial.TYPE));
         } else if (thrown instanceof MpregException typed
-                && (typed.code() == ErrorCode.PROVIDER_UNREACHABLE || CallRefusal.is(typed))) {
+                && (isLoss(typed) || CallRefusal.is(typed))) {
             refuse(typed.code(), ThrownFailures.message(thrown));
         } else if (isOfMessage()) {
             FunctionFailure failure = ThrownFailures.of(thrown);
@@ -222,6 +223,14 @@ final class RemoteInvocation implements RpcContext, WaitingCall {
 
     private boolean isOfMessage() {
         return TriggeredCalls.isId(requestId(), function());
+    }
+
+    /* A loss costs no try, so that of a nested call would keep a message from its dead letter. */
+    private boolean isLoss(MpregException thrown) {
+        return thrown.code() == ErrorCode.PROVIDER_UNREACHABLE
+                && !(isOfMessage()
+                        && codec.edition().has(EditionOption.LONG_RETRIES)
+                        && TriggeredCalls.isOfNestedCall(thrown));
     }
 
     /** Reports that the provider, not the function, has failed: it is gone, or full. */

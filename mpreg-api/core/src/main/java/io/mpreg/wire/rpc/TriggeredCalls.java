@@ -1,6 +1,7 @@
 package io.mpreg.wire.rpc;
 
 import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.rpc.RpcRequest;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,11 @@ import java.util.UUID;
  * the function.
  */
 public final class TriggeredCalls {
+
+    /**
+     * The header in which a workflow tells the provider the instant at which its message expires.
+     */
+    public static final String EXPIRES = "mpreg.expires";
 
     private static final int MESSAGE_ID_LENGTH = 26;
     private static final int LENGTH = 63;
@@ -57,5 +63,18 @@ public final class TriggeredCalls {
     public static boolean continuesChain(RpcRequest request) {
         return request.headers().values().getOrDefault(Headers.CHAIN, "").contains(" ")
                 && includes(request);
+    }
+
+    /** Returns whether a function's exception is the outcome of a call that it has made itself. */
+    public static boolean isOfNestedCall(MpregException thrown) {
+        return thrown.details().containsKey("command");
+    }
+
+    /** Returns a workflow's request, which has the header {@link #EXPIRES} if it is such a call. */
+    public static RpcRequest withExpiry(RpcRequest request) {
+        return request.deadline()
+                .filter(any -> includes(request))
+                .map(end -> request.headers(request.headers().with(EXPIRES, end.toString())))
+                .orElse(request);
     }
 }

@@ -24,6 +24,7 @@ import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.ReportedFailure;
 import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.ThrownFailures;
+import io.mpreg.wire.rpc.TriggeredCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -316,7 +317,10 @@ final class FunctionRun implements AwaitedCallback {
             return new AttemptEnd.Denied(ThrownFailures.message(cause));
         }
         if (cause instanceof MpregException typed
-                && typed.code() == ErrorCode.PROVIDER_UNREACHABLE) {
+                && typed.code() == ErrorCode.PROVIDER_UNREACHABLE
+                && !(attempt.invocation().queued()
+                        && provider.retries()
+                        && TriggeredCalls.isOfNestedCall(typed))) {
             return new AttemptEnd.Lost(
                     ThrownFailures.message(cause),
                     true,

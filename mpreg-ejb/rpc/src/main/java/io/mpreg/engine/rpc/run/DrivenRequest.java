@@ -14,6 +14,7 @@ import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.rpc.StepTry;
+import io.mpreg.wire.rpc.TriggeredCalls;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class DrivenRequest extends OpenRequest {
             SerialExecutor<Runnable> serial,
             BiConsumer<CommandPlan, TryEnd> listener,
             Consumer<OpenRequest> onEnd) {
-        super(services, caller, request, onEnd);
+        super(services, caller, TriggeredCalls.withExpiry(request), onEnd);
         this.graph = graph;
         this.submittedAt = acceptedAt - RpcSettings.bounded(age).toNanos();
         this.serial = serial;

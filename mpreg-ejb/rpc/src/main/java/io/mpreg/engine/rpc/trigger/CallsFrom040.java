@@ -17,8 +17,11 @@ import io.mpreg.engine.rpc.provider.Attempt;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
 import io.mpreg.engine.rpc.provider.Invocation;
 import io.mpreg.engine.rpc.run.OpenRequest;
+import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.rpc.TriggeredCalls;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -81,7 +84,7 @@ final class CallsFrom040 {
         Headers headers =
                 PrincipalHeader.of(
                         new Caller("", call.principal(), call.roles(), Caller.Origin.REMOTE),
-                        CircleGuard.ofMessage(call.headers()));
+                        CircleGuard.ofMessage(call.headers().without(TriggeredCalls.EXPIRES)));
         return new UnifiedMessage(
                 TriggeredCalls.message(call.requestId(), function).orElseThrow(),
                 TopicName.of(FunctionQueue.NO_TOPIC),
@@ -92,6 +95,18 @@ final class CallsFrom040 {
                 headers.with(Headers.CORRELATION_ID, call.correlationId()),
                 Provenance.local(MpregSystem.PUBSUB, triggers.host.node().cluster()),
                 triggers.host.platform().clock().millis(),
-                UnifiedMessage.NO_DEADLINE);
+                call.headers()
+                        .get(TriggeredCalls.EXPIRES)
+                        .map(CallsFrom040::expiry)
+                        .orElse(UnifiedMessage.NO_DEADLINE));
+    }
+
+    private static long expiry(String header) {
+        try {
+            return Deadlines.millis(Instant.parse(header));
+        } catch (DateTimeParseException e) {
+            // The header is the publisher's own, so the message has no time to live.
+            return UnifiedMessage.NO_DEADLINE;
+        }
     }
 }
