@@ -16,6 +16,7 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.spi.Identity;
+import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
@@ -24,6 +25,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.node.NodeDisks;
 import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.registry.RegistrySteps;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +37,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The queue of a function by topic, in a cluster. */
@@ -344,6 +347,91 @@ class FunctionQueueTest {
 
             assertThat(calls).hasValueBetween(11, 12);
             assertThat(nodes.application("a").queues().deadLetters(QUEUE, 2)).hasSize(1);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a,10,0.8,12,false",
+        "b,10,0.8,12,false",
+        "a,10000,0.0001,11,true",
+        "b,10000,0.0001,11,true"
+    })
+    void theChainsOfAUserHaveAShareAndLeaveRoomForOthers(
+            String id, String calls, String share, int sent, boolean full) {
+        try (RegistrySteps nodes =
+                new RegistrySteps(
+                                1,
+                                "mpreg.transport.secured",
+                                "true",
+                                "mpreg.rpc.durable-calls",
+                                calls,
+                                "mpreg.security.user-share",
+                                share)
+                        .form("a", "b", "c")) {
+            nodes.application("a").rpc().register(BILL, tries::add).close();
+            TopicClient ann = user(nodes, id, "ann").topics();
+            Publication chained = ORDER.header(Headers.CHAIN, "first");
+            for (int i = 0; i < sent; i++) {
+                nodes.await(ann.publishAsync(chained));
+            }
+
+            assertThatThrownBy(() -> nodes.await(ann.publishAsync(full ? chained : ORDER)))
+                    .hasMessageContaining("user-share");
+            TopicClient bob = user(nodes, id, "bob").topics();
+            nodes.await(bob.publishAsync(ORDER));
+            nodes.await(bob.publishAsync(chained));
+        }
+    }
+
+    @Test
+    void aCallFromAWorkflowKeepsItsTimeToLive() {
+        try (RegistrySteps nodes = new RegistrySteps(1)) {
+            nodes.network().installRelease(ReleaseLevel.V0_4, "c");
+            nodes.form("a", "b", "c");
+            newest(nodes, "a")
+                    .register(
+                            BILL,
+                            call -> {
+                                tries.add(call);
+                                throw new IllegalStateException("no printer");
+                            });
+            nodes.await(
+                    nodes.application("b")
+                            .topics()
+                            .publishAsync(ORDER.timeToLive(Duration.ofMinutes(2))));
+            nodes.stop("c");
+            nodes.network().installRelease(ReleaseLevel.V0_5, "c");
+            nodes.start("c").pass(130_000);
+
+            assertThat(tries).isNotEmpty();
+            assertThat(nodes.at("a").info(QUEUE).orElseThrow().stats().expired()).isOne();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a,a", "b,a", "b,a b c"})
+    void aKeyKeepsItsOrderWhileTheQueueIsCreated(String publisher, String providers) {
+        try (RegistrySteps nodes = new RegistrySteps(1).form("a", "b", "c")) {
+            List<Integer> got = new ArrayList<>();
+            for (String id : providers.split(" ", -1)) {
+                newest(nodes, id).register(BILL, call -> got.add(call.arg(0, Integer.class)));
+            }
+            nodes.pass(1_000);
+            nodes.at("a").delete(QUEUE);
+            TopicClient topics = nodes.application(publisher).topics();
+            for (int i = 0; i < 60; i++) {
+                Publication order = ORDER.payload(i).copies(CopyOptions.NONE.orderingKey("k"));
+                nodes.network()
+                        .time()
+                        .schedule(
+                                Duration.ofMillis(i),
+                                () -> {
+                                    var unused = topics.publishAsync(order);
+                                });
+            }
+            nodes.pass(15_000);
+            assertThat(got).hasSize(60).isSorted();
         }
     }
 }

@@ -214,13 +214,16 @@ final class Fanout implements Forwarder {
             }
             spanning.forEach(
                     (name, candidates) -> {
-                        Member node = candidates.choose();
+                        boolean stores =
+                                message.guarantee() != Guarantee.FIRE_AND_FORGET
+                                        && name.startsWith(Permissions.FUNCTION_GROUP);
+                        Member node = stores ? candidates.chooseToStore() : candidates.choose();
                         if (node.equals(peers.self)) {
                             served = with(served, Objects.requireNonNull(candidates.local()));
                         } else {
                             Stop stop = stop(node);
                             stop.groups = with(stop.groups, name);
-                            stop.stores |= name.startsWith(Permissions.FUNCTION_GROUP);
+                            stop.stores |= stores;
                         }
                     });
         }
@@ -266,7 +269,11 @@ final class Fanout implements Forwarder {
                 boolean waits = blocking && stop.blocks;
                 long ticket = outcomes != null || waits ? peers.numbers.incrementAndGet() : 0;
                 if (outcomes != null) {
-                    outcomes.expect(stop.peer.expect(ticket, stop.stores, waits));
+                    var report = stop.peer.expect(ticket, stop.stores, waits);
+                    outcomes.expect(report);
+                    if (stop.stores) {
+                        shared.detours.add(report);
+                    }
                 } else {
                     CompletableFuture<?> pause =
                             waits ? stop.peer.expect(ticket, false, true) : stop.peer.link.pause();

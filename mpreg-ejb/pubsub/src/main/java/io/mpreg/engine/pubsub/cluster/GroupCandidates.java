@@ -1,6 +1,7 @@
 package io.mpreg.engine.pubsub.cluster;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.pubsub.deliver.SubscriberGroup;
@@ -86,6 +87,16 @@ final class GroupCandidates {
     @Nullable String stickyKey() {
         String header = nodes.get(0).keyHeader;
         return header.isEmpty() ? null : message.headers().values().get(header);
+    }
+
+    /**
+     * Chooses the provider's node that stores a call. An ordering key always takes the same way.
+     */
+    Member chooseToStore() {
+        return CopyOptions.in(message.headers())
+                .orderingKey()
+                .map(this::byAffinity)
+                .orElseGet(this::choose);
     }
 
     /** Chooses the node that serves the group. */

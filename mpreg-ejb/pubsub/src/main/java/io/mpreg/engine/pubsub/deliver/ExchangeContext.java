@@ -35,6 +35,7 @@ public final class ExchangeContext {
     public final ExchangeEvents events;
     public final Sequencer sequencer = new Sequencer();
     public final BlockedOffers blockedOffers = new BlockedOffers(sequencer);
+    public final Detours detours = new Detours();
     public final Prefilter prefilter;
     final SubscriberGroups groups;
 

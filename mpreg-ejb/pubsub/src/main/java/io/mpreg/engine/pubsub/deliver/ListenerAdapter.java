@@ -122,6 +122,7 @@ public final class ListenerAdapter {
         StorageOutcomes outcomes = shared.outcomes();
         if (outcomes != null) {
             outcomes.storing(this, report);
+            shared.detours.add(report);
         }
         shared.sequencer.defer(
                 () -> {

@@ -43,6 +43,9 @@ final class NameLine implements Runnable {
     private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
     private boolean sending;
 
+    /** True until the first message for a function, which must not overtake a detour. */
+    private boolean followsDetours;
+
     /** The size of the messages without an outcome. */
     private long bytes;
 
@@ -52,7 +55,8 @@ final class NameLine implements Runnable {
             int size,
             CompletableFuture<Void> outcome) {}
 
-    NameLine(ExchangeContext shared, SubscriptionQueues queues, String queue) {
+    NameLine(ExchangeContext shared, SubscriptionQueues queues, String queue, boolean ofFunction) {
+        this.followsDetours = ofFunction;
         this.shared = shared;
         this.queues = queues;
         this.queue = queue;
@@ -76,6 +80,7 @@ final class NameLine implements Runnable {
                         new CompletableFuture<>());
         long limit = limit(entry.terms().guarantee());
         boolean starts;
+        CompletableFuture<?> earlier;
         synchronized (this) {
             if (whenFull == WhenFull.REFUSE && bytes >= Math.max(limit, MIN_BYTES)) {
                 return CompletableFuture.failedFuture(full(limit));
@@ -87,6 +92,12 @@ final class NameLine implements Runnable {
             last = whenFull == WhenFull.HOLD ? last : send.outcome;
             starts = !sending;
             sending = true;
+            earlier = followsDetours ? shared.detours.settled() : null;
+            followsDetours = false;
+        }
+        if (earlier != null && !earlier.isDone()) {
+            var unused = earlier.whenComplete((done, failure) -> resume());
+            return send.outcome;
         }
         // An event may come from the thread of the store, which must not wait for itself.
         if (starts && shared.sequencer.isHeld() && !isEvent(entry)) {

@@ -91,7 +91,7 @@ public final class NameReceiver implements RouteReceiver {
         this.name = PersistentName.of(definition);
         this.functionGroup =
                 definition.ofFunction() ? Permissions.functionGroup(name.name()) : null;
-        this.line = new NameLine(shared, queues, queue);
+        this.line = new NameLine(shared, queues, queue, definition.ofFunction());
         this.drops = new PendingDrops(shared.events, new DropSource(), line);
         this.definition = definition;
         this.terms = terms(definition);
