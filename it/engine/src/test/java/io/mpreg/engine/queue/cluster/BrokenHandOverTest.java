@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.cluster;
 import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
@@ -13,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Hand-overs to nodes that stop or crash. */
 class BrokenHandOverTest {
@@ -96,19 +99,23 @@ class BrokenHandOverTest {
     }
 
     /** The inbox recognises a message by its queue, epoch and id. */
-    @Test
-    void theCopiesThatABrokenMergeDoublesHaveOneIdentity() {
+    @ParameterizedTest
+    @CsvSource({"AT_LEAST_ONCE,true,2", "AT_LEAST_ONCE,false,1", "EXACTLY_ONCE,true,1"})
+    void aMergeRepeatsAMessageWithItsIdentityOnlyIfTheHomeCrashesToo(
+            Guarantee guarantee, boolean homeCrashes, int deliveries) {
         try (OwnerSteps apart = OwnerSteps.serving()) {
             apart.isolate("c");
             apart.create("a", "q");
-            Ulid id = apart.send("c", "q", 0, 1).get(0).messageId();
+            Ulid id = apart.at("c").send("q", QueueMessage.of(0).guarantee(guarantee)).messageId();
             apart.network().heal();
             for (int i = 0; i < 100_000 && apart.waiting("a", "q").isEmpty(); i++) {
                 apart.advance(Duration.ofNanos(100_000));
             }
             apart.kill("c");
-            apart.lose("a");
-            apart.rejoin("a");
+            if (homeCrashes) {
+                apart.lose("a");
+                apart.rejoin("a");
+            }
             List<List<Object>> got = new ArrayList<>();
             apart.at("b")
                     .<Integer>consume(
@@ -118,7 +125,7 @@ class BrokenHandOverTest {
             apart.pass(5_000);
             apart.rejoin("c");
             apart.pass(5_000);
-            assertThat(got).hasSize(2).containsOnly(List.of("q", 0L, id));
+            assertThat(got).hasSize(deliveries).containsOnly(List.of("q", 0L, id));
         }
     }
 }
