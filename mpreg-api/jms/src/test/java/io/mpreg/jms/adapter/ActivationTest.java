@@ -29,6 +29,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -117,17 +118,29 @@ class ActivationTest {
 
     @Test
     void aBeanWaitsForStartupCodeUntilThatWaitsForItsMessage() throws Exception {
-        StartupCode startup = new StartupCode(Clock.systemUTC());
+        AtomicBoolean frozen = new AtomicBoolean(true);
+        AtomicInteger readings = new AtomicInteger();
+        Instant begin = Instant.now();
+        StartupCode startup =
+                new StartupCode(
+                        () -> {
+                            readings.incrementAndGet();
+                            return frozen.get() ? begin : Instant.now();
+                        });
         startup.include(ActivationTest.class);
         startup.begin();
         try {
             startup.enter();
             adapter.endpointActivation(bean, spec);
             send("first");
-            Thread.sleep(500);
+            // A held delivery reads the clock each time that it looks at this thread, which works.
+            while (readings.get() < 10 && bean.got.isEmpty()) {
+                Thread.onSpinWait();
+            }
             adapter.endpointDeactivation(bean, spec);
             assertThat(bean.got).isEmpty();
 
+            frozen.set(false);
             adapter.endpointActivation(bean, spec);
             while (bean.got.isEmpty()) {
                 Thread.sleep(20);
