@@ -18,6 +18,7 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.api.workflow.Decision;
 import io.mpreg.api.workflow.Retry;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
@@ -69,6 +70,7 @@ class KitStepsTest {
     private final AtomicInteger tries = new AtomicInteger();
     private final CompletableFuture<String> thaw = new CompletableFuture<>();
     private volatile Ending ending = number -> "receipt " + number;
+    private final Map<String, String> keys = new HashMap<>();
     private TestCluster cluster;
 
     /** The rest of a try, after its insert and its send. */
@@ -97,7 +99,7 @@ class KitStepsTest {
             return test.ending.of(number);
         }
 
-        @MpregFunction("book")
+        @MpregFunction(value = "book", cacheFor = "1h", idempotent = true)
         @MpregTouches(MpregTouches.Scope.DATABASE)
         public String book(String claim) throws Exception {
             return pay(claim);
@@ -112,6 +114,12 @@ class KitStepsTest {
         @Transactional
         void remind() {
             mpreg.queues().send("reminders", 1);
+        }
+
+        @MpregFunction("read")
+        @MpregTouches(MpregTouches.Scope.NOTHING)
+        public void read() throws IOException {
+            throw new IOException("try " + CURRENT.get().tries.incrementAndGet());
         }
 
         @MpregFunction("decline")
@@ -146,7 +154,7 @@ class KitStepsTest {
     @BeforeEach
     void clear() throws SQLException {
         CURRENT.set(this);
-        tables.execute("DROP TABLE IF EXISTS payments, MPREG_STEP");
+        tables.execute("DROP TABLE IF EXISTS payments, MPREG_STEP, MPREG_OUTBOX");
         tables.execute("CREATE TABLE payments (try INT UNIQUE DEFERRABLE INITIALLY DEFERRED)");
     }
 
@@ -157,7 +165,7 @@ class KitStepsTest {
     }
 
     private void start(int nodes, String edition) {
-        Map<String, String> keys = new HashMap<>(Site.applicationKeys(edition, "jdbc/claims"));
+        keys.putAll(Site.applicationKeys(edition, "jdbc/claims"));
         keys.put("mpreg.transport.max-payload", "1MiB");
         cluster = TestCluster.start(nodes, keys, Claims.class);
     }
@@ -257,6 +265,31 @@ class KitStepsTest {
     }
 
     @Test
+    void anIdThatIsUsedAgainAfterItsTimeIsANewRun() throws SQLException {
+        keys.put("mpreg.rpc.durable-result-time", "1s");
+        start(1, "0.5");
+        submit(PAY);
+        cluster.advance(Duration.ofMinutes(2));
+        submit(PAY);
+
+        assertPaid(2);
+    }
+
+    @Test
+    void theValueOfALaterTryIsNotCachedBecauseItMayBeThatOfOtherArguments() {
+        ending = number -> number == 1 ? fail(new IOException()) : "receipt " + number;
+        start(1, "0.5");
+        RpcRequest request = RpcRequest.of(Command.of("pay", "book", "c1")).cacheable(true);
+        for (int i = 0; i < 3; i++) {
+            rpc().submit(request);
+            cluster.advance(SOON);
+        }
+
+        // The second workflow has filled the cache for the third.
+        assertThat(tries).hasValue(3);
+    }
+
+    @Test
     void onlyTheFinalRefusalIsStored() throws SQLException {
         ending = number -> fail(new NumberFormatException("refusal " + number));
         start(1, "0.5");
@@ -333,6 +366,89 @@ class KitStepsTest {
         thaw();
 
         assertPaid(1);
+    }
+
+    @Test
+    void aRefusalLosesAgainstATryThatHasCommittedMeanwhile() throws SQLException {
+        CompletableFuture<String> second = new CompletableFuture<>();
+        ending =
+                number ->
+                        number == 1
+                                ? thaw.join()
+                                : fail(new IllegalArgumentException(second.join()));
+        freezeAFirstTry(PAY.timeout(Duration.ofHours(1)));
+        assertThat(tries).hasValue(2);
+        thaw();
+        second.complete("paid already");
+        cluster.advance(SOON);
+
+        assertThat(result().result("pay").as(String.class)).isEqualTo("late");
+        assertPaid(1);
+    }
+
+    @Test
+    void aStopVoidsAStepThatTouchesOnlyTheDatabase() throws SQLException {
+        ending = number -> number == 1 ? thaw.join() : fail(new IOException());
+        freezeAFirstTry(Command.of("pay", "book", "c1"));
+        cancelWithoutACall();
+        assertThat(result().state()).isEqualTo(WorkflowState.CANCELLED);
+        thaw();
+
+        assertPaid(0);
+    }
+
+    @Test
+    void aStopFindsTheValueOfATryWhoseAnswerWasLost() {
+        ending = number -> number == 1 ? thaw.join() : fail(new IOException());
+        freezeAFirstTry(PAY.retry(Retry.attempts(9).backoff(Duration.ofHours(1))));
+        thaw.complete("late");
+        cluster.advance(SOON);
+        cancelWithoutACall();
+
+        assertThat(result().result("pay").as(String.class)).isEqualTo("late");
+    }
+
+    @Test
+    void anyOtherStepWaitsForAVerdictAgainstWhichAFrozenTryLoses() throws SQLException {
+        ending = number -> number == 1 ? thaw.join() : fail(new IOException());
+        freezeAFirstTry(PAY);
+        cancelWithoutACall();
+        assertThat(rpc().result("claim")).isEmpty();
+        assertThat(tables.count("MPREG_STEP")).isZero();
+        rpc().decide("claim", Decision.notDone("pay"));
+        thaw();
+
+        assertThat(result().state()).isEqualTo(WorkflowState.CANCELLED);
+        assertPaid(0);
+    }
+
+    @Test
+    void editedArgumentsDoNotRepeatAStepThatHasCommitted() {
+        ending = number -> number == 1 ? thaw.join() : fail(new IOException());
+        freezeAFirstTry(PAY.retry(Retry.attempts(9).backoff(Duration.ofHours(1))));
+        thaw.complete("late");
+        cluster.advance(SOON);
+        rpc().decide("claim", Decision.arguments("pay", "c2"));
+        rpc().retry("claim");
+        cluster.advance(SOON);
+
+        assertThat(result().result("pay").as(String.class)).isEqualTo("late");
+    }
+
+    @Test
+    void aStepThatTouchesNothingIsSettledWithoutADatabase() {
+        cluster = TestCluster.start(1, Map.of("mpreg.client.compatibility", "0.5"), Claims.class);
+        submit(Command.of("read", "read"));
+        cancelWithoutACall();
+
+        assertThat(result().state()).isEqualTo(WorkflowState.CANCELLED);
+    }
+
+    private void cancelWithoutACall() {
+        int before = tries.get();
+        assertThat(rpc().cancel("claim")).isTrue();
+        cluster.advance(SOON);
+        assertThat(tries).hasValue(before);
     }
 
     @Test
