@@ -48,7 +48,7 @@ export const verdict = (workflow, call) =>
     question: `Find out first whether ${call.function} has had its effect; it is not called again. ${
       call.isUndo
         ? `If it is done, ${call.step.name} counts as undone. If not, ${call.step.name} stays done, and the workflow ends as failed.`
-        : "If it is done, the workflow takes your value as its answer. If not, the step fails, and the others are undone."
+        : "If it is done, the workflow takes your value as its answer. If not, the step fails, and those with a compensation are undone."
     }`,
     fields: html`<${VerdictFields} hasValue=${!call.isUndo} />`,
     typeName: call.step.name,
@@ -94,7 +94,7 @@ export function forAll(selection) {
       run: (given) => send("EDIT", given, editValues(given)),
     })}
     ${action("Verdict for all", {
-      question: `Ends one call in ${all} that have tried it. A step that is not done fails, and the others are undone.`,
+      question: `Ends one call in ${all} that have tried it. A step that is not done fails, and those with a compensation are undone.`,
       fields: [which(), html`<${VerdictFields} hasValue />`],
       typeName: selection.kind,
       run: (given) => send(given.decision, given, verdictValue(given)),

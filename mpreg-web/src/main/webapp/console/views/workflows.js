@@ -18,13 +18,15 @@ const ERROR_LENGTH = 400;
 
 const some = (names) =>
   list(names.slice(0, NAMES_SHOWN)) + (names.length > NAMES_SHOWN ? ` and ${number(names.length - NAMES_SHOWN)} more` : "");
+const sentence = (clause) => clause && `${clause[0].toUpperCase()}${clause.slice(1)}.`;
+const isHeld = (call) => call.state === "RETRYING" && !call.dueAt;
 const condition = (item) =>
-  html`${state(item.state)}${item.cause && item.cause !== item.state && html` · ${state(item.cause)}`}${item.inDoubt && html` · <b class="warn">in doubt</b>`}${item.stuck && html` · <b class="bad">stuck</b>`}`;
+  html`${isHeld(item) ? "held" : state(item.state)}${item.cause && item.cause !== item.state && html` · ${state(item.cause)}`}${item.inDoubt && html` · <b class="warn">in doubt</b>`}${item.stuck && html` · <b class="bad">stuck</b>`}`;
 const age = ({ submittedAt, endedAt }) => duration(Math.max(0, (endedAt ? Date.parse(endedAt) : Date.now()) - Date.parse(submittedAt)));
 
 const WORKFLOWS = [
   text("Workflow", "requestId", (id) => link("workflows", id)),
-  derived("State", condition),
+  derived("State", condition, "whole"),
   text("Kind", "kind"),
   text("Functions", "functions", (names) => html`<span title=${list(names)}>${list(names)}</span>`),
   text("User", "owner"),
@@ -44,7 +46,7 @@ function tabs({ counts, stuck, byCause }, query) {
     ${tab("all", all, {})}${tab("stuck", stuck, { stuck: true }, "bad")}
     ${STATES.map((name) => tab(words(name), counts[name] ?? 0, { state: name }))}
   </p><p class="bar" role="group" aria-label="Causes">
-    <span class="note">By cause</span>${CAUSES.map((cause) => tab(words(cause), byCause[cause], { cause }, tone(cause)))}
+    <span>By cause</span>${CAUSES.map((cause) => tab(words(cause), byCause[cause], { cause }, tone(cause)))}
   </p>`;
 }
 
@@ -65,8 +67,8 @@ function search({ kinds = {} }, query) {
 
 const selection = ({ state, stuck, kind, from, until }) => ({ state, stuck: !!stuck, kind, from: instant(from), until: instant(until) });
 
-const mayDecideAll = (page, query) =>
-  query.kind && !query.cause && page.may.includes("cancel") && page.items.some((one) => !one.endedAt || one.stuck);
+const mayDecideAll = ({ may, counts, stuck }, query) =>
+  query.kind && !query.cause && may.includes("cancel") && counts.WAITING + counts.RUNNING + counts.COMPENSATING + stuck > 0;
 
 export const Workflows = ({ query }) => html`<h1>Workflows</h1>
   <form class="bar" onSubmit=${onSubmit(({ id }) => go("workflows", id))}>
@@ -158,7 +160,7 @@ function stepColumns(workflow, focus, select) {
   const stateOf = (row) => (row.isUndo || !standing(row.step) ? condition(row) : html`<b class="warn">${standing(row.step)}</b>`);
   return [
     derived("Step", name),
-    derived("State", stateOf),
+    derived("State", stateOf, "whole"),
     text("Function", "function", code),
     derived("After", ({ step, isUndo }) => !isUndo && some([...step.awaits, ...step.dependsOn]), "words"),
     numeric("Failures", "failures", (failures) => number(failures || undefined)),
@@ -201,6 +203,11 @@ function Steps({ workflow, focus, chosen, select }) {
   </section>`;
 }
 
+function verdictOn(workflow, step) {
+  const call = calls(step).find((one) => one.stuck);
+  return verdict(workflow, { ...call, step, isUndo: call !== step.call });
+}
+
 function controls({ requestId, state, steps, endedAt }) {
   const post = (verb) => () => request("POST", path`workflows/${requestId}/${verb}`);
   if (endedAt) {
@@ -235,14 +242,14 @@ export function Workflow({ name, query }) {
     const heldUp = held.map((step) => (step.call.stuck ? step.name : `undoing ${step.name}`));
     return html`
       <div>
-        ${stuck && html`<${Notice}><b>Stuck${held.length > 0 && ` at ${some(heldUp)}`}</b>${trouble && `: ${trouble}`}<br />${remedy}<//>`}
+        ${stuck && html`<${Notice}><b>Stuck${held.length > 0 && ` at ${some(heldUp)}`}</b>${trouble && `: ${trouble}`}<br />${sentence(remedy)}<//>`}
         ${reason && reason !== trouble && html`<${Notice} level=${tone(workflow.state) === "bad" ? "bad" : "warn"}>${shortened(reason, ERROR_LENGTH)}<//>`}
         ${report.staysDone && html`<${Notice} level="warn">Stays done, and is not undone: <b>${some(report.staysDone)}</b><//>`}
       </div>
       <p class="bar">
         <span>${condition(workflow)}</span><a href=${href("events", workflow.correlationId)}>Timeline</a>
         ${endedAt && html`<a href=${withQuery("api/v1/workflows/-/result", { workflow: name })}>Result as JSON</a>`}
-        ${workflow.may.includes("cancel") && controls(workflow)}
+        ${workflow.may.includes("cancel") && [held.length === 1 && verdictOn(workflow, held[0]), controls(workflow)]}
         <span class="note">${workflow.kind && `${workflow.kind} · `}${workflow.owner && `${workflow.owner} `}on ${workflow.node} · ${time(workflow.submittedAt)} · ${age(workflow)}</span>
       </p>
       <${OpenWaits} workflow=${workflow} />

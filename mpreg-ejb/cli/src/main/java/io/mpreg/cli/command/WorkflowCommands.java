@@ -259,7 +259,8 @@ public final class WorkflowCommands extends BaseCommand {
                         compensation,
                         "payload",
                         value == null ? null : json("--value", value));
-        String failure = compensation ? "the step stays done" : "the other steps are undone";
+        String failure =
+                compensation ? "the step stays done" : "the steps with a compensation are undone";
         confirmation.requireName(
                 terminal,
                 "This ends "
