@@ -166,6 +166,15 @@ class WorkflowCommandsTest extends ScriptedNode {
     }
 
     @Test
+    void theEditionSelectsTheCourse() {
+        environment.put("MPREG_CLIENT_COMPATIBILITY", "0.5");
+        replies.add("{'requestId':'r'}");
+
+        assertThat(run("workflow", "submit", "{\"commands\":[]}").exit()).isZero();
+        assertThat(requests.get(0)).contains("\"undoOnPurpose\":true");
+    }
+
+    @Test
     void aRequestIsSubmittedAsItIsWritten() {
         replies.add("{'requestId':'r'}");
         String commands = "\"commands\":[{\"name\":\"a\",\"function\":\"f\",\"args\":[1.50]}]";

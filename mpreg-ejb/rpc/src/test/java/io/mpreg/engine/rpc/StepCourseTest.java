@@ -330,6 +330,20 @@ class StepCourseTest {
     }
 
     @Test
+    void aSuspectThatRunsLongHoldsUpTheNextForAMinute() {
+        pay = call -> slow;
+        start(PAY.timeout(Duration.ofHours(1)));
+        submit("s", PAY.timeout(Duration.ofHours(1)));
+        crash();
+        ran.clear();
+        crash();
+        pass(59);
+        assertThat(payments()).isOne();
+        pass(1);
+        assertThat(payments()).isEqualTo(2);
+    }
+
+    @Test
     void aCompensationThatKillsItsNodeIsHeld() {
         pay = call -> slow;
         start(Command.of("book", "do").compensate("pay"), MAIL.delay(Duration.ofDays(1)));

@@ -185,7 +185,7 @@ public final class ResultComposer {
                 status,
                 value,
                 error,
-                fact.decided() && fact.succeeded()
+                fact.decided() && fact.succeeded() && tries.attempts() > 0
                         ? Optional.of(plan.name())
                         : fact.skippedBecause(),
                 plan.level(),

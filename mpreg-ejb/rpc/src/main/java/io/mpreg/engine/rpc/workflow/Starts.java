@@ -1,6 +1,7 @@
 package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.Payload;
+import io.mpreg.api.spi.Backoff;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
@@ -20,6 +21,12 @@ final class Starts {
 
     /** The most starts in one record, which has little room beside its value. */
     private static final int PER_RECORD = 64;
+
+    /**
+     * The turn of a new suspect. It doubles with each crash, and has an end so that a long step
+     * does not hold up the others.
+     */
+    private static final Backoff SUSPECT_TURN = new Backoff(60_000, 240_000);
 
     private final WorkflowServices services;
     private final WorkflowHost host;
@@ -122,9 +129,9 @@ final class Starts {
     }
 
     /** Takes the turn for a try. Without it, the workflow advances again when there is one. */
-    boolean takeTurn(CommandPlan plan) {
+    boolean takeTurn(CommandPlan plan, long now) {
         String turn = turnOf(plan);
-        return !(turn.equals(FunctionTurns.SUSPECTS) && needsTurn(turn))
+        return !(turn.equals(FunctionTurns.SUSPECTS) && needsTurn(turn, now))
                 && host.takeTurn(turn, true);
     }
 
@@ -135,9 +142,28 @@ final class Starts {
                 : plan.command().function();
     }
 
+    private long turnEnd(int index) {
+        int further = history.crashes(index) - Verdicts.SUSPECT_CRASHES;
+        return further < 0
+                ? Waits.NEVER
+                : calls.shown(index)
+                        .map(one -> one.since() + SUSPECT_TURN.millis(further))
+                        .orElse(Waits.NEVER);
+    }
+
+    /** Returns the time at which a running suspect gives up its turn. */
+    long nextTurnEnd(long now) {
+        return history.paused()
+                .mapToLong(this::turnEnd)
+                .filter(end -> end > now)
+                .min()
+                .orElse(Waits.NEVER);
+    }
+
     /** Returns whether the workflow keeps a turn. */
-    boolean needsTurn(String turn) {
-        Predicate<CommandPlan> uses = plan -> turnOf(plan).equals(turn);
+    boolean needsTurn(String turn, long now) {
+        Predicate<CommandPlan> uses =
+                plan -> turnOf(plan).equals(turn) && now < turnEnd(plan.index());
         for (int starting : writer.starting()) {
             if (uses.test(history.plan(starting))) {
                 return true;

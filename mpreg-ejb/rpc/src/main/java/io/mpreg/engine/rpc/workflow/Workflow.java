@@ -163,6 +163,7 @@ final class Workflow implements WorkflowView.Present {
                 history.dueCompensations().forEach(undo -> startIfDue(undo, 0, now));
             }
             starts.withdrawUnused();
+            dueAt(starts.nextTurnEnd(now));
         }
         resident.state =
                 WorkflowView.state(history, finishing || calls.running() > 0 || !writer.isIdle());
@@ -194,7 +195,7 @@ final class Workflow implements WorkflowView.Present {
 
     /** Returns whether it keeps its turn for a function. */
     boolean needsTurn(String function) {
-        return starts.needsTurn(function);
+        return starts.needsTurn(function, store.now(resident));
     }
 
     /* A workflow that is to move or to stop begins no further step. */
@@ -257,7 +258,8 @@ final class Workflow implements WorkflowView.Present {
             dueAt(now + HOLD_MS);
         } else if (starts.hasRoom(plan)) {
             StepState state = stopping.stateOf(plan);
-            if ((state == StepState.AWAITED || isAllowed(plan, now)) && starts.takeTurn(plan)) {
+            if ((state == StepState.AWAITED || isAllowed(plan, now))
+                    && starts.takeTurn(plan, now)) {
                 start(plan, state, now);
             }
         }

@@ -94,6 +94,7 @@ class AttemptCodecTest {
         end("02 016d", new AttemptEnd.Refused("m"));
         end("03 016d", new AttemptEnd.Lost("m", false));
         end("04 016d", new AttemptEnd.Lost("m", true));
+        end("04 016d 41", new AttemptEnd.Lost("m", true, true));
         end("05 016d", new AttemptEnd.Denied("m"));
         assertThat(AttemptCodec.End.read(open("07 02 63 016d")).end())
                 .isEqualTo(new AttemptEnd.Raised("m", FailureType.NONE));

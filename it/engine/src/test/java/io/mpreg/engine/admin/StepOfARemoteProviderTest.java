@@ -1,0 +1,70 @@
+package io.mpreg.engine.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.session.Session;
+import io.mpreg.engine.transport.spi.Channel;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A workflow from REST, whose provider is a client of another node. */
+@Tag("slow")
+class StepOfARemoteProviderTest extends RestFixture {
+
+    private int invocations;
+
+    private final class Provider implements Channel {
+        @Override
+        public void send(byte[] frame, Sent sent) {
+            invocations += new String(frame, StandardCharsets.UTF_8).contains("rpc.invoke") ? 1 : 0;
+            sent.sent();
+        }
+
+        @Override
+        public void ping() {}
+
+        @Override
+        public void close(int code, String reason) {}
+    }
+
+    @Test
+    void theFieldOfTheRequestSelectsTheCourse() {
+        start("a");
+        send(
+                200,
+                "POST /workflows {'requestId':'w','undoOnPurpose':true,'commands':[{'name':'pay','function':'mpreg.fail','retry':{'attempts':1}}]}");
+        pass(1_000);
+
+        assertThat(get("/workflows/w"))
+                .containsEntry("state", "WAITING")
+                .containsEntry("stuck", true);
+    }
+
+    @Test
+    void aStepIsHeldAfterFiveLostConnections() {
+        start("a", "b");
+        send(
+                200,
+                "POST /workflows {'requestId':'w','commands':[{'name':'pay','function':'pay','timeoutMs':600000}]}");
+        for (int i = 0; i < 6; i++) {
+            Session session =
+                    nodes.node("b")
+                            .sessions()
+                            .open(
+                                    new Caller("test", "", Set.of(), Caller.Origin.REMOTE),
+                                    new Provider());
+            session.frame(
+                    "{\"op\":\"rpc.register\",\"id\":\"1\",\"name\":\"pay\"}"
+                            .getBytes(StandardCharsets.UTF_8));
+            for (int seconds = 0; seconds < 70 && invocations == i; seconds++) {
+                pass(1_000);
+            }
+            session.closed("the connection was reset");
+        }
+
+        assertThat(invocations).isEqualTo(5);
+    }
+}

@@ -1,0 +1,63 @@
+package example;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.MpregFunction;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.test.TestNode;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A step that keeps failing, in a workflow that a transaction has started. */
+@Tag("slow")
+class FailingStepTest {
+
+    @ApplicationScoped
+    public static class Claims {
+        @Inject MpregClient mpreg;
+
+        @MpregConsumer(queue = "claims")
+        public void file(String id) {
+            mpreg.rpc()
+                    .submit(
+                            RpcRequest.inOrder(
+                                            Command.of("reserve", "mpreg.echo", id)
+                                                    .compensate("mpreg.echo", id),
+                                            Command.of("pay", "claims.pay"))
+                                    .requestId(id));
+        }
+
+        @MpregFunction("claims.pay")
+        public void pay() {
+            throw new IllegalStateException("the table is locked");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.5,20,WAITING", "0.4,1,COMPENSATED"})
+    void theProfileDevShortensThePausesOfEdition05(String edition, int tries, WorkflowState state) {
+        try (TestNode node =
+                TestNode.start(
+                        Map.of("mpreg.client.compatibility", edition, "mp.config.profile", "dev"),
+                        Claims.class)) {
+            node.client().queues().send("claims", "c1");
+            node.advance(Duration.ofMinutes(2));
+            node.takeFailures();
+
+            WorkflowStatus status = node.client().rpc().status("c1").orElseThrow();
+            assertThat(status.step("pay").call().failures()).isEqualTo(tries);
+            assertThat(status.state()).isEqualTo(state);
+            assertThat(status.info().stuck()).isEqualTo(!state.isFinal());
+        }
+    }
+}
