@@ -57,7 +57,7 @@ class StepOfARemoteProviderTest extends RestFixture {
                                     new Caller("test", "", Set.of(), Caller.Origin.REMOTE),
                                     new Provider());
             session.frame(
-                    "{\"op\":\"rpc.register\",\"id\":\"1\",\"name\":\"pay\"}"
+                    "{\"op\":\"rpc.register\",\"id\":\"1\",\"function\":\"pay\"}"
                             .getBytes(StandardCharsets.UTF_8));
             for (int seconds = 0; seconds < 70 && invocations == i; seconds++) {
                 pass(1_000);

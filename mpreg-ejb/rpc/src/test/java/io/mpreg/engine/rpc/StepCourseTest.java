@@ -301,6 +301,8 @@ class StepCourseTest {
         assertThat(payments()).isBetween(1, 99);
         pay = null;
         crash();
+        // The small journal refuses a part of the burst of pauses at first.
+        pass(3);
         assertThat(ids)
                 .filteredOn(
                         id -> now(rpc().statusAsync(id)).orElseThrow().step("pay").call().inDoubt())

@@ -13,7 +13,7 @@ public final class StoredStarts {
     /** The calls with a start that no pause or outcome has followed. */
     private final BitSet open = new BitSet();
 
-    /** Those of them that have met an orderly stop. */
+    /** The open starts that have met an orderly stop. */
     private final BitSet excused = new BitSet();
 
     private final Map<Integer, Long> refs = new HashMap<>();

@@ -42,6 +42,9 @@ final class Workflow implements WorkflowView.Present {
     private static final long FIRST_PAUSE_MS = 1_000;
     private static final long MAX_PAUSE_MS = 60_000;
 
+    /** The first pause for a cancelled try, which usually ends at once. */
+    private static final long FIRST_LOOK_MS = 20;
+
     /** The time after which a node that may not start calls looks again. */
     private static final long HOLD_MS = 200;
 
@@ -333,11 +336,17 @@ final class Workflow implements WorkflowView.Present {
     private void pause(Fact.Pause pause, long now) {
         Fact.Pause earlier = history.pause(pause.call());
         resident.noteObstacle(pause.error().message());
-        if (pause.hold() == Fact.Hold.ANSWER && history.hold(pause.call()) != Fact.Hold.ANSWER) {
-            resident.retryAt = 0;
-        } else if (pause.obstacle()) {
+        if (pause.obstacle()) {
+            long first = pause.hold() == Fact.Hold.ANSWER ? FIRST_LOOK_MS : FIRST_PAUSE_MS;
+            boolean looksFirst =
+                    pause.hold() == Fact.Hold.ANSWER
+                            && history.hold(pause.call()) != Fact.Hold.ANSWER;
             resident.retryAt =
-                    now + Math.min(MAX_PAUSE_MS, Math.max(0, now - pause.until()) + FIRST_PAUSE_MS);
+                    looksFirst
+                            ? 0
+                            : now
+                                    + Math.min(
+                                            MAX_PAUSE_MS, Math.max(0, now - pause.until()) + first);
         } else if (!history.isCommand(pause.call())) {
             store.services.counts().failedCompensations.increment();
         }
