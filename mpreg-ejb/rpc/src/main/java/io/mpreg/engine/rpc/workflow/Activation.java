@@ -2,7 +2,6 @@ package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.SerialExecutor;
-import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
@@ -10,6 +9,8 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +26,21 @@ final class Activation implements SerialExecutor.Handler<Runnable>, WorkflowHost
     private static final long RETRY_AFTER_MS = 5_000;
     private static final int TASKS_PER_TURN = 256;
 
-    private final SerialExecutor<Runnable> serial;
+    /**
+     * The parts that the activations of a store share.
+     *
+     * @param stays the turns to be on the heap without a turn to make calls
+     * @param ended gets each workflow that leaves the heap, under the lock of its handle
+     */
+    record Shared(
+            WorkflowStore store,
+            Turns stays,
+            FunctionTurns calls,
+            Alarms alarms,
+            Consumer<WorkflowHandle> ended) {}
 
-    private final Activations all;
+    private final SerialExecutor<Runnable> serial;
+    private final Shared all;
     private final WorkflowStore store;
     private final WorkflowHandle resident;
 
@@ -35,7 +48,7 @@ final class Activation implements SerialExecutor.Handler<Runnable>, WorkflowHost
     private int expected;
 
     private volatile boolean admitted;
-    private @Nullable LoadedCall fresh;
+    private final Function<WorkflowHost, Workflow> loader;
     private @Nullable Workflow workflow;
 
     /** The functions for which it has a turn. */
@@ -44,20 +57,11 @@ final class Activation implements SerialExecutor.Handler<Runnable>, WorkflowHost
     private boolean visits = true;
     private boolean over;
 
-    /**
-     * Creates an activation.
-     *
-     * @param fresh the request, if its submission has just built it
-     */
-    Activation(
-            Activations all,
-            WorkflowStore store,
-            WorkflowHandle resident,
-            @Nullable LoadedCall fresh) {
+    Activation(Shared all, WorkflowHandle resident, Function<WorkflowHost, Workflow> loader) {
         this.all = all;
-        this.store = store;
+        this.store = all.store;
         this.resident = resident;
-        this.fresh = fresh;
+        this.loader = loader;
         // The graph bounds the tasks of its calls, and their senders those from outside.
         this.serial = new SerialExecutor<>(this::execute, TASKS_PER_TURN, Integer.MAX_VALUE, this);
     }
@@ -85,11 +89,6 @@ final class Activation implements SerialExecutor.Handler<Runnable>, WorkflowHost
     }
 
     @Override
-    public void lineUp() {
-        all.lineUp(resident, null);
-    }
-
-    @Override
     public boolean expectsMore() {
         synchronized (resident) {
             return expected > 0 || resident.storing != null;
@@ -114,23 +113,7 @@ final class Activation implements SerialExecutor.Handler<Runnable>, WorkflowHost
             return null;
         }
         if (workflow == null) {
-            LoadedCall call =
-                    fresh != null
-                            ? fresh
-                            : LoadedCall.of(store.request(resident.ref), store.services);
-            fresh = null;
-            History history = call.history(resident, store);
-            if (!resident.resumed) {
-                var unused = all.resume(resident, call, history);
-            }
-            workflow =
-                    new Workflow(
-                            new Workflow.Shared(store, all.watches, all.endings, all::rouse),
-                            this,
-                            resident,
-                            call,
-                            history,
-                            new BuiltInSteps(all, resident, call.caller()));
+            workflow = loader.apply(this);
             store.services.memory().add(resident.size);
         }
         return workflow;
@@ -219,7 +202,7 @@ final class Activation implements SerialExecutor.Handler<Runnable>, WorkflowHost
             if (expected > 0) {
                 return;
             }
-            resident.activation = null;
+            all.ended.accept(resident);
             over = true;
         }
         if (workflow != null) {

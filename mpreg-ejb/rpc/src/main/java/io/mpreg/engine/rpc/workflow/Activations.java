@@ -6,8 +6,10 @@ import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.history.WorkflowView;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -30,14 +32,18 @@ final class Activations {
     final WorkflowStore store;
     final Watches watches;
     final Endings endings;
-    final Alarms alarms;
-
-    /** The turns to be on the heap without a turn to make calls. */
-    final Turns stays;
+    private final Alarms alarms;
 
     final FunctionTurns calls;
 
     private final Turns waking = new Turns(WAKING);
+    private final Activation.Shared forActivations;
+    private final Workflow.Shared forWorkflows;
+    private final Watch.Inlet inlet =
+            (to, event, message) -> ask(to, workflow -> workflow.offer(event, message), false);
+
+    /** The workflows on the heap. An entry changes under the lock of its handle. */
+    private final Map<WorkflowHandle, Activation> active = new ConcurrentHashMap<>();
 
     Activations(WorkflowStore store, Watches watches, Endings endings) {
         this.store = store;
@@ -50,7 +56,11 @@ final class Activations {
                         store.services.memory(),
                         (resident, function) ->
                                 post(resident, null, activation -> activation.grantTurn(function)));
-        this.stays = new Turns(VISITORS);
+        this.forActivations =
+                new Activation.Shared(store, new Turns(VISITORS), calls, alarms, this::deactivate);
+        this.forWorkflows =
+                new Workflow.Shared(
+                        store, watches, endings, this::rouse, resident -> lineUp(resident, null));
     }
 
     /**
@@ -120,13 +130,36 @@ final class Activations {
         Activation activation;
         synchronized (resident) {
             activation =
-                    resident.activation != null
-                            ? resident.activation
-                            : new Activation(this, store, resident, fresh);
-            resident.activation = activation;
+                    active.computeIfAbsent(
+                            resident,
+                            idle ->
+                                    new Activation(
+                                            forActivations, idle, host -> load(host, idle, fresh)));
+            resident.active = true;
             activation.expect();
         }
         activation.post(() -> task.accept(activation));
+    }
+
+    private Workflow load(WorkflowHost host, WorkflowHandle resident, @Nullable LoadedCall fresh) {
+        LoadedCall call =
+                fresh != null ? fresh : LoadedCall.of(store.request(resident.ref), store.services);
+        History history = call.history(resident, store);
+        if (!resident.resumed) {
+            var unused = resume(resident, call, history);
+        }
+        return new Workflow(
+                forWorkflows,
+                host,
+                resident,
+                call,
+                history,
+                new BuiltInSteps(store, resident, call.caller(), () -> hurry(resident)));
+    }
+
+    private void deactivate(WorkflowHandle resident) {
+        active.remove(resident);
+        resident.active = false;
     }
 
     /**
@@ -187,7 +220,7 @@ final class Activations {
     }
 
     /** Begins the waits of a recovered request. */
-    CompletableFuture<?> resume(WorkflowHandle resident, LoadedCall call, History history) {
+    private CompletableFuture<?> resume(WorkflowHandle resident, LoadedCall call, History history) {
         resident.resumed = true;
         // The clock of the former owner may have been ahead.
         resident.uncertainUntil =
@@ -209,7 +242,7 @@ final class Activations {
                                         .map(
                                                 pattern ->
                                                         new Watch(
-                                                                this,
+                                                                inlet,
                                                                 resident,
                                                                 event,
                                                                 pattern,

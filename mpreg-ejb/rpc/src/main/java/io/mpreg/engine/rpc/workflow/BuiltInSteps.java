@@ -22,13 +22,15 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The {@link WorkflowFunctions} of one workflow. One that has to wait ends its try as a full
  * provider would.
+ *
+ * @param hurry ends the pause of the workflow
  */
-record BuiltInSteps(Activations all, WorkflowHandle resident, ClientContext author) {
+record BuiltInSteps(
+        WorkflowStore store, WorkflowHandle resident, ClientContext author, Runnable hurry) {
 
     /** Makes one try. The future never fails. */
     CompletableFuture<CommandEnd> run(CommandPlan step, List<Payload> args) {
-        return all.store
-                .services
+        return store.services
                 .peers()
                 .thenCompose(
                         peers ->
@@ -110,11 +112,11 @@ record BuiltInSteps(Activations all, WorkflowHandle resident, ClientContext auth
 
     /* Only a signal for nobody expires. The question fails while its workflow may be on a node that is away. */
     private CompletableFuture<CommandEnd> keep(WorkflowPeers peers, SentSignal signal) {
-        Duration kept = all.store.services.settings().lifetime();
-        if (all.store.now(resident) - resident.since < kept.toMillis()) {
+        Duration kept = store.services.settings().lifetime();
+        if (store.now(resident) - resident.since < kept.toMillis()) {
             return waiting();
         }
-        return peers.watch(signal.requestId(), all.store.services.own())
+        return peers.watch(signal.requestId(), store.services.own())
                 .thenCompose(
                         state -> {
                             if (state.isEmpty()) {
@@ -128,7 +130,7 @@ record BuiltInSteps(Activations all, WorkflowHandle resident, ClientContext auth
     }
 
     private void expect(String id) {
-        all.store.services.expectations().add(id, resident, () -> all.hurry(resident));
+        store.services.expectations().add(id, resident, hurry);
     }
 
     private static CompletableFuture<CommandEnd> done(Payload value) {

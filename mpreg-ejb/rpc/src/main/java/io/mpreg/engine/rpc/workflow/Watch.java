@@ -25,9 +25,14 @@ final class Watch implements AwaitedTopics.Waiter {
 
     private static final int FILTER_BYTES = 640;
 
+    /** The way of a message to a workflow. All watches of a store share one. */
+    interface Inlet {
+        CompletableFuture<Boolean> offer(WorkflowHandle to, int event, UnifiedMessage message);
+    }
+
     final int event;
 
-    private final Activations activations;
+    private final Inlet inlet;
     private final WorkflowHandle resident;
     private final String pattern;
 
@@ -41,12 +46,12 @@ final class Watch implements AwaitedTopics.Waiter {
     volatile @Nullable WorkflowHandle heir;
 
     Watch(
-            Activations activations,
+            Inlet inlet,
             WorkflowHandle resident,
             EventPlan plan,
             TopicPattern pattern,
             @Nullable Moment moment) {
-        this.activations = activations;
+        this.inlet = inlet;
         this.resident = resident;
         this.event = plan.index();
         this.run = moment == null ? 0 : moment.run();
@@ -81,7 +86,7 @@ final class Watch implements AwaitedTopics.Waiter {
             return null;
         }
         Function<WorkflowHandle, CompletableFuture<Boolean>> offer =
-                to -> activations.ask(to, workflow -> workflow.offer(event, message), false);
+                to -> inlet.offer(to, event, message);
         return offer.apply(resident)
                 .thenCompose(
                         taken ->

@@ -57,7 +57,8 @@ final class Workflow implements WorkflowView.Present {
             WorkflowStore store,
             Watches watches,
             Endings endings,
-            Consumer<WorkflowHandle> rouse) {}
+            Consumer<WorkflowHandle> rouse,
+            Consumer<WorkflowHandle> lineUp) {}
 
     private final Shared all;
     private final WorkflowHost activation;
@@ -135,7 +136,9 @@ final class Workflow implements WorkflowView.Present {
     /** Does all that is due, and returns the time at which more will be. */
     long advance() {
         wakeAt = Waits.NEVER;
-        if (!finishing && isIdle() && store.postpones(resident, activation::lineUp)) {
+        if (!finishing
+                && isIdle()
+                && store.postpones(resident, () -> all.lineUp.accept(resident))) {
             Optional.ofNullable(idle).ifPresent(move -> move.complete(false));
             return wakeAt;
         }

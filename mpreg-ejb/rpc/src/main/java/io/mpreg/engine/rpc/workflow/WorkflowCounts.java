@@ -8,6 +8,7 @@ import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -32,11 +33,22 @@ public final class WorkflowCounts {
     final WorkflowLog log;
     final LongAdder droppedResults = new LongAdder();
     final LongAdder failedCompensations = new LongAdder();
-    final Set<Workflows> stores = ConcurrentHashMap.newKeySet();
+    final Set<Store> stores = ConcurrentHashMap.newKeySet();
 
     private final AtomicLongArray ended = new AtomicLongArray(WorkflowState.values().length);
     private final Set<String> stuck = new ConcurrentSkipListSet<>();
     private final RateLimit warnings;
+
+    /** A store that this node serves, with a view of its open workflows. */
+    static final class Store {
+        private final Collection<WorkflowHandle> residents;
+        private final Runnable announceStop;
+
+        Store(Collection<WorkflowHandle> residents, Runnable announceStop) {
+            this.residents = residents;
+            this.announceStop = announceStop;
+        }
+    }
 
     public WorkflowCounts(Clock clock) {
         log = new WorkflowLog(clock);
@@ -72,7 +84,7 @@ public final class WorkflowCounts {
 
     /** Tells all stores of an orderly stop. */
     public void announceStop() {
-        stores.forEach(Workflows::announceStop);
+        stores.forEach(store -> store.announceStop.run());
     }
 
     /** Returns the number of results that have made room for newer ones. */
@@ -88,7 +100,7 @@ public final class WorkflowCounts {
     @SuppressWarnings("EnumOrdinal") // an index that is not stored
     public void report(MetricSink out) {
         long[] open = new long[ended.length()];
-        stores.forEach(store -> store.residents().forEach(one -> open[one.state.ordinal()]++));
+        stores.forEach(store -> store.residents.forEach(one -> open[one.state.ordinal()]++));
         for (WorkflowState state : WorkflowState.values()) {
             String label = state.name().toLowerCase(Locale.ROOT);
             if (state.isFinal()) {

@@ -98,7 +98,7 @@ final class WorkflowHandle {
     @Nullable UserLimits limits;
 
     // Guarded by this.
-    @Nullable Activation activation;
+    boolean active;
 
     boolean inLine;
     private String obstacle = "";
@@ -146,7 +146,7 @@ final class WorkflowHandle {
     }
 
     synchronized boolean isActive() {
-        return activation != null;
+        return active;
     }
 
     synchronized long[] facts() {

@@ -2,10 +2,7 @@ package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.concurrent.SerialExecutor;
 
-/**
- * The services of an activation for its workflow. They are used on its serial executor, unless they
- * say otherwise.
- */
+/** The services of an activation for its workflow. They are used on its serial executor. */
 interface WorkflowHost {
 
     SerialExecutor<Runnable> serial();
@@ -19,7 +16,4 @@ interface WorkflowHost {
 
     /** Returns whether a further task will follow, which may bring an event. */
     boolean expectsMore();
-
-    /** Activates the workflow again. Thread-safe. */
-    void lineUp();
 }

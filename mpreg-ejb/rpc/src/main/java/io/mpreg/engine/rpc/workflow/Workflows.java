@@ -60,6 +60,7 @@ public final class Workflows {
     private final WorkflowQueries queries;
     private final OutgoingMoves outgoing;
     private final IncomingMoves incoming;
+    private final WorkflowCounts.Store served;
     private final Object submissions = new Object();
 
     /** The requests that wait for the end of another with their id, after a merge of clusters. */
@@ -87,6 +88,7 @@ public final class Workflows {
         queries = new WorkflowQueries(open, results, activations);
         outgoing = new OutgoingMoves(open, results, activations, this::gone);
         incoming = new IncomingMoves(open, results, activations, submissions, this::refuse);
+        served = new WorkflowCounts.Store(open.all(), this::announceStop);
     }
 
     public OutgoingMoves outgoing() {
@@ -156,7 +158,7 @@ public final class Workflows {
                 ended.keySet().stream().map(resident -> resident.id).collect(Collectors.toSet()));
         ended.forEach(endings::recovered);
         store.records.reportDepth(() -> open.all().size());
-        services.counts().stores.add(this);
+        services.counts().stores.add(served);
         watches.start();
         // A command may cause an event that a request waits for.
         var unused = listening.whenComplete((all, failure) -> activations.start(unfinished));
@@ -404,10 +406,6 @@ public final class Workflows {
         return Math.max(0, results.lastExpiry() - store.now());
     }
 
-    Collection<WorkflowHandle> residents() {
-        return open.all();
-    }
-
     /** Returns false while another node may have taken the store over. */
     public boolean isCurrent() {
         return store.records.isCurrent();
@@ -416,7 +414,7 @@ public final class Workflows {
     /**
      * Stores that the running tries have met an orderly stop. If that fails, they count a crash.
      */
-    void announceStop() {
+    private void announceStop() {
         for (WorkflowHandle resident : open.all()) {
             if (resident.trying) {
                 // Only a recovery needs the record, and it also removes one that outlasts its
@@ -429,7 +427,7 @@ public final class Workflows {
     /** Ends the period. Running calls are cancelled, and are made again in the next. */
     public void close() {
         store.close();
-        services.counts().stores.remove(this);
+        services.counts().stores.remove(served);
         watches.close();
         endings.close();
         List<WorkflowHandle> residents;
