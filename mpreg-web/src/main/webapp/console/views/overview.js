@@ -13,6 +13,7 @@ const UNFOLDED = 3;
 const SINCE = / \(since \S+\)$/;
 
 function remedy({ alert, subjectKind, subject }) {
+  if (alert === "workflow_misfit") return href("workflows");
   if (alert === "workflow_stuck") return href("workflows", "", { stuck: true });
   const pages = {
     queue: href("queues", subject),

@@ -449,7 +449,7 @@ public class MpregExtension implements Extension {
             transactions.start(methods.consumerTransactions());
             node.regions().start();
             node.startup().follow(node.application().settings().edition());
-            methods.start(manager, node, gate);
+            methods.start(manager, node, gate, codec.rules());
             monitors.start(manager, node, gate);
             serving = true;
             if (node.host().listsReceivers()) {

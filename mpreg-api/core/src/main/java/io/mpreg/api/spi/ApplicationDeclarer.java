@@ -16,7 +16,7 @@ public interface ApplicationDeclarer {
      * Works like {@link io.mpreg.api.schedule.ScheduleClient#declare}.
      *
      * @param definitions each as {@code queue NAME}, {@code binding QUEUE PATTERN} or {@code region
-     *     NAME}; they replace the application's earlier ones
+     *     NAME}, and one as {@code functions JSON}; they replace the application's earlier ones
      */
     List<String> declare(String application, List<ScheduleSpec> specs, List<String> definitions);
 

@@ -5,37 +5,79 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.registry.spi.DefinitionKind;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.wire.form.Form;
+import io.mpreg.wire.rpc.FunctionSignature;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The definitions that have a source of their own, and that no import may therefore prune. Each is
- * named by its kind, a blank and its name.
+ * named by its kind, a blank and its name. The statement of an application also has its functions.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class Declarations {
 
-    /** The definitions that an application declared at its last start. */
-    private record Statement(String application, List<String> definitions) {}
+    /**
+     * The definitions that an application declared at its last start.
+     *
+     * @param removed the functions of its earlier starts that it now lacks, the latest first
+     */
+    private record Statement(
+            String application,
+            List<String> definitions,
+            List<FunctionSignature> functions,
+            List<String> removed) {
+        Statement(String application, List<String> definitions) {
+            this(application, definitions, List.of(), List.of());
+        }
+
+        Statement with(List<FunctionSignature> present, Stream<Statement> earlier) {
+            Set<String> names =
+                    present.stream().map(FunctionSignature::function).collect(Collectors.toSet());
+            return new Statement(
+                    application,
+                    definitions,
+                    present,
+                    earlier.flatMap(Statement::everDeclared)
+                            .filter(name -> !names.contains(name))
+                            .distinct()
+                            .limit(MAX_REMOVED)
+                            .toList());
+        }
+
+        Stream<String> everDeclared() {
+            return Stream.concat(
+                    functions.stream().map(FunctionSignature::function), removed.stream());
+        }
+
+        boolean hasFunctions() {
+            return !functions.isEmpty() || !removed.isEmpty();
+        }
+    }
 
     private static final Logger LOG = System.getLogger(Declarations.class.getName());
 
     private static final DefinitionKind KIND = DefinitionKind.of("application");
-    private static final Form<Statement> FORM = Form.of(Statement.class);
+    private static final Form<Statement> FORM =
+            Form.builder(Statement.class).omitPreset("functions").omitPreset("removed").build();
 
     // The limits of the statements, which every node keeps on its heap.
     private static final int MAX_STATEMENT_BYTES = 256 << 10;
     private static final int MAX_BYTES = 8 << 20;
     private static final int MAX_STATEMENTS = 1_000;
+    private static final int MAX_REMOVED = 500;
 
     private final Registry registry;
     private final StartFiles startFiles;
@@ -46,6 +88,7 @@ public final class Declarations {
 
     private volatile Set<String> ofStartFile = Set.of();
     private volatile BooleanSupplier imported = () -> true;
+    private volatile Runnable listener = () -> {};
 
     /** Follows the registry, before the cluster starts. */
     public Declarations(Registry registry, Optional<Cluster> cluster, String node) {
@@ -60,6 +103,12 @@ public final class Declarations {
                 .ifPresentOrElse(
                         stored -> statements.put(key, stored.value()),
                         () -> statements.remove(key));
+        listener.run();
+    }
+
+    /** Sets the listener for changed statements. It must not block. */
+    public void watch(Runnable changed) {
+        listener = changed;
     }
 
     /**
@@ -67,14 +116,40 @@ public final class Declarations {
      * warns, because the application works all the same.
      */
     public void declare(Caller by, String application, List<String> definitions) {
-        replace(by, application, definitions);
-        if (by.baseName().isPresent()) {
-            statements.values().stream()
-                    .map(stored -> FORM.fromBytes(stored).application)
-                    .filter(other -> !other.equals(application) && isSame(by, application, other))
-                    .toList()
-                    .forEach(former -> replace(by, former, List.of()));
-        }
+        List<String> formers =
+                by.baseName().isEmpty()
+                        ? List.of()
+                        : statements.values().stream()
+                                .map(stored -> FORM.fromBytes(stored).application)
+                                .filter(
+                                        other ->
+                                                !other.equals(application)
+                                                        && isSame(by, application, other))
+                                .toList();
+        Stream<Statement> earlier =
+                Stream.concat(Stream.of(application), formers.stream())
+                        .flatMap(name -> Stream.ofNullable(statements.get(key(by, name))))
+                        .map(FORM::fromBytes);
+        Statement plain =
+                new Statement(
+                        application,
+                        definitions.stream()
+                                .filter(one -> !FunctionSignature.isEntry(one))
+                                .sorted()
+                                .toList());
+        // An older client does not list its functions, so it has removed none.
+        replace(
+                by,
+                definitions.stream()
+                        .filter(FunctionSignature::isEntry)
+                        .findFirst()
+                        .map(entry -> plain.with(FunctionSignature.ofEntry(entry), earlier))
+                        .orElse(plain));
+        formers.forEach(former -> replace(by, new Statement(former, List.of())));
+    }
+
+    private static String key(Caller by, String application) {
+        return application + " " + by.principal();
     }
 
     /**
@@ -86,14 +161,22 @@ public final class Declarations {
                 || (by.isApplication(application) && by.isApplication(stored));
     }
 
-    private void replace(Caller by, String application, List<String> definitions) {
-        String key = application + " " + by.principal();
+    private void replace(Caller by, Statement statement) {
+        String application = statement.application;
+        String key = key(by, application);
         byte[] value =
-                definitions.isEmpty()
+                statement.definitions.isEmpty() && !statement.hasFunctions()
                         ? null
-                        : FORM.toBytes(
-                                new Statement(application, definitions.stream().sorted().toList()));
+                        : FORM.toBytes(statement);
         if (Arrays.equals(value, statements.get(key))) {
+            return;
+        }
+        if (value != null && statement.hasFunctions() && !hasRoom(key, value.length)) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "MPREG-1429: there is no room for the list of the functions of application ''{0}'', so open workflows are not checked against them",
+                    LogText.of(application));
+            replace(by, new Statement(application, statement.definitions));
             return;
         }
         if (value != null && !hasRoom(key, value.length)) {
@@ -112,6 +195,18 @@ public final class Declarations {
         return bytes <= MAX_STATEMENT_BYTES
                 && others.size() < MAX_STATEMENTS
                 && others.values().stream().mapToLong(one -> one.length).sum() + bytes <= MAX_BYTES;
+    }
+
+    /** Returns the signatures of each function that was ever declared; none for a removed one. */
+    public Map<String, List<FunctionSignature>> functions() {
+        Map<String, List<FunctionSignature>> all = new HashMap<>();
+        for (byte[] stored : new TreeMap<>(statements).values()) {
+            Statement statement = FORM.fromBytes(stored);
+            statement.removed.forEach(name -> all.putIfAbsent(name, new ArrayList<>()));
+            statement.functions.forEach(
+                    one -> all.computeIfAbsent(one.function(), any -> new ArrayList<>()).add(one));
+        }
+        return all;
     }
 
     public DeclaredReceivers receivers() {

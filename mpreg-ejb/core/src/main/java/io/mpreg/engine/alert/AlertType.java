@@ -205,6 +205,15 @@ public enum AlertType {
             1,
             600,
             "Step '{subject}' may have had its effect, but its saga ended {value} ago without undoing it"),
+    /**
+     * The open workflows with a step that the deployed functions do not fit, for at most 20 steps.
+     */
+    WORKFLOW_MISFIT(
+            "step",
+            Unit.COUNT,
+            1,
+            1000,
+            "The number of open workflows whose step '{subject}' does not fit the deployment is {value}"),
     /** The age of the oldest waiting row in an application's outbox. */
     OUTBOX_AGE(
             "outbox",

@@ -97,6 +97,7 @@ final class Systems implements AutoCloseable {
                         MpregSystem.TRANSPORT, info(), router(), ulids(), platform().clock());
         queries = new MonitorQueries(monitor(), info(), platform(), gate(), cluster());
         declarations = new Declarations(node.registry(), cluster(), info().node());
+        rpc().checkDeployments(declarations);
         Orphans orphans =
                 queues().findOrphans(declarations.receivers(), node.registry(), cluster());
         federation = routing.federation().map(this::federate);

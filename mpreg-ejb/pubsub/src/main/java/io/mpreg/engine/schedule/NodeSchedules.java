@@ -17,6 +17,7 @@ import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.wire.name.NameGrammar;
+import io.mpreg.wire.rpc.FunctionSignature;
 import io.mpreg.wire.schedule.ScheduleForms;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
@@ -180,9 +181,23 @@ public final class NodeSchedules implements ScheduleClient, ApplicationDeclarer 
     @Override
     public List<String> declare(
             String application, List<ScheduleSpec> specs, List<String> definitions) {
+        List<String> allowed = definitions.stream().map(this::withinRights).toList();
         List<String> undeclared = declare(application, specs);
-        node.declarations.declare(context.caller(), application, definitions);
+        node.declarations.declare(context.caller(), application, allowed);
         return undeclared;
+    }
+
+    /* A caller says nothing of a function that it may not provide. */
+    private String withinRights(String definition) {
+        return FunctionSignature.isEntry(definition)
+                ? FunctionSignature.entry(
+                        FunctionSignature.ofEntry(definition).stream()
+                                .filter(
+                                        one ->
+                                                context.permissions()
+                                                        .allows(Action.REGISTER, one.function()))
+                                .toList())
+                : definition;
     }
 
     @Override

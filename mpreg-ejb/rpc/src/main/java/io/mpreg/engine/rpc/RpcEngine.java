@@ -4,6 +4,8 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.UnstartedFlows;
+import io.mpreg.engine.alert.Alerts;
+import io.mpreg.engine.declaration.Declarations;
 import io.mpreg.engine.event.SeriesSender;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Caller;
@@ -28,6 +30,8 @@ import io.mpreg.engine.rpc.collect.LiveCollectors;
 import io.mpreg.engine.rpc.durable.CallQueue;
 import io.mpreg.engine.rpc.durable.CallServices;
 import io.mpreg.engine.rpc.durable.KeptCalls;
+import io.mpreg.engine.rpc.fit.DeployedFunctions;
+import io.mpreg.engine.rpc.fit.WorkflowFit;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
@@ -84,6 +88,7 @@ public final class RpcEngine implements AutoCloseable {
     private final TopicTriggers topics;
     private final WaitingResults waitingResults;
     private final WorkflowCounts workflows;
+    private final WorkflowFit fit;
     private final @Nullable ClusterRpc cluster;
     private final Optional<KeptCalls> durable;
 
@@ -140,6 +145,10 @@ public final class RpcEngine implements AutoCloseable {
                         memory.account("rpc"),
                         memory.account("rpc keys", bytes -> providers.sweep()));
         waits = new EventWaitRegistry(host);
+        fit =
+                new WorkflowFit(
+                        new DeployedFunctions(providers::all, platform.clock()),
+                        neighbours.members().map(RpcNeighbours.Members::cluster));
         waitingResults = new WaitingResults(host);
         workflows = new WorkflowCounts(platform.clock());
         requests =
@@ -194,6 +203,7 @@ public final class RpcEngine implements AutoCloseable {
                         host.memory().account("rpc results"),
                         waitingResults,
                         workflows,
+                        fit,
                         new Expectations(),
                         new ClusterLevel(
                                 neighbours.members().map(all -> all.cluster().releaseGate())),
@@ -260,6 +270,7 @@ public final class RpcEngine implements AutoCloseable {
      */
     public void gauges(BiConsumer<String, Supplier<? extends Number>> registry) {
         topics.gauges(registry);
+        registry.accept("rpc.workflows.unchecked", fit.remaining()::unchecked);
         registry.accept("rpc.results.dropped", workflows::droppedResults);
         registry.accept("rpc.results.waitingBytes", waitingResults::bytes);
         registry.accept("rpc.lateValues.dropped", providers.steps().late()::dropped);
@@ -309,6 +320,19 @@ public final class RpcEngine implements AutoCloseable {
     /** Returns the nodes that have stopped in order, but have kept open workflows. */
     public List<String> stoppedWithWork() {
         return cluster == null ? List.of() : cluster.stoppedWithWork();
+    }
+
+    /** Compares the open workflows with the functions that applications declare, from now on. */
+    public void checkDeployments(Declarations declarations) {
+        fit.follow(
+                declarations,
+                new Scheduler(host.platform().workers(), host.platform(), requests::isClosed)
+                        ::execute);
+    }
+
+    /** Reports the steps of open workflows that those functions do not fit. */
+    public void measureFit(Alerts.Readings readings) {
+        fit.measure(readings);
     }
 
     public RequestBackups backups() {

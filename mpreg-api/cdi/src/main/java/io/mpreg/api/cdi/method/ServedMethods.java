@@ -11,6 +11,7 @@ import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
+import io.mpreg.api.codec.mapping.MappingRules;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.spi.StartupHold;
@@ -153,7 +154,8 @@ public final class ServedMethods {
     }
 
     /** Registers the methods as soon as there is a node. */
-    public void start(BeanManager manager, NodeTracker node, StartGate ejbs) {
+    public void start(
+            BeanManager manager, NodeTracker node, StartGate ejbs, Optional<MappingRules> rules) {
         if (!isEmpty()) {
             logStart(node.application().name());
         }
@@ -216,7 +218,7 @@ public final class ServedMethods {
         all.addAll(bound);
         all.addAll(persistent);
         all.addAll(early.consumers);
-        TrackedRegistration<?> announcement = schedules.tracked(node, definitions(node));
+        TrackedRegistration<?> announcement = schedules.tracked(node, definitions(node, rules));
         early.receivers.add(announcement);
         all.add(announcement);
         node.registerLater(all);
@@ -256,11 +258,12 @@ public final class ServedMethods {
         return hearsTopics ? Set.of(own, StartupHold.TOPICS) : Set.of(own);
     }
 
-    /** Returns the queues, bindings and regions that the annotations declare. */
-    private List<String> definitions(NodeTracker node) {
+    /** Returns the queues, bindings, regions and functions that the annotations declare. */
+    private List<String> definitions(NodeTracker node, Optional<MappingRules> rules) {
         return Stream.of(
                         queues.names().stream().map(queue -> "queue " + queue),
                         bindings.definitions(),
+                        Stream.of(DeclaredFunctions.entry(found, rules)),
                         node.regions().names().stream().map(region -> "region " + region))
                 .flatMap(Function.identity())
                 .distinct()

@@ -9,7 +9,7 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.schedule.ScheduleSpec;
 import io.mpreg.api.spi.ApplicationDeclarer;
-import java.time.Duration;
+import io.mpreg.api.spi.Backoff;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 public final class ScheduleAnnouncement implements Registration {
 
     private static final System.Logger LOG = System.getLogger(ScheduleAnnouncement.class.getName());
-    private static final Duration RETRY = Duration.ofSeconds(30);
+    private static final Backoff RETRIES = new Backoff(1_000, 30_000);
 
     private final NodeTracker node;
     private final MpregClient client;
@@ -54,7 +54,7 @@ public final class ScheduleAnnouncement implements Registration {
                     ScheduleAnnouncement announcement =
                             new ScheduleAnnouncement(node, client, definitions);
                     if (specs.isEmpty()) {
-                        node.executeSoon(announcement::declareNone);
+                        node.executeSoon(() -> announcement.declareNone(0));
                     } else {
                         createQueues.accept(client.queues());
                         announcement.declare(specs);
@@ -80,14 +80,14 @@ public final class ScheduleAnnouncement implements Registration {
     }
 
     /* Most applications never had a schedule, so a failure here delays nothing and alarms nobody. */
-    private void declareNone() {
+    private void declareNone(long failures) {
         if (closed) {
             return;
         }
         try {
             declare(List.of());
         } catch (MpregUnavailableException e) {
-            node.executeLater(RETRY, this::declareNone);
+            node.executeLater(RETRIES.pause(failures), () -> declareNone(failures + 1));
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "the node takes no list of schedules", e);
         }

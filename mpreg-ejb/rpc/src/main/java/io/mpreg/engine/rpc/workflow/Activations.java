@@ -222,6 +222,7 @@ final class Activations {
     /** Begins the waits of a recovered request. */
     private CompletableFuture<?> resume(WorkflowHandle resident, LoadedCall call, History history) {
         resident.resumed = true;
+        resident.countIn(store.services.fit().remaining(), history);
         // The clock of the former owner may have been ahead.
         resident.uncertainUntil =
                 history.starts.areStored()

@@ -127,6 +127,7 @@ final class Admission {
                 signals.remove(resident.signal.line(), resident);
             }
             services.expectations().forget(resident);
+            resident.removeFrom(services.fit().remaining());
             services.counts().mark(resident, Optional.empty());
             if (resident.limits != null) {
                 resident.limits.release(UserLimits.Resource.DURABLE_CALLS);

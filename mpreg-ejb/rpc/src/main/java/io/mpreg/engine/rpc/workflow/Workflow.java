@@ -402,6 +402,7 @@ final class Workflow implements WorkflowView.Present {
     }
 
     void suspend() {
+        resident.countIn(store.services.fit().remaining(), history);
         calls.suspend();
     }
 

@@ -5,6 +5,8 @@ import io.mpreg.api.Priority;
 import io.mpreg.api.workflow.StopCause;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.UserLimits;
+import io.mpreg.engine.rpc.fit.RemainingCalls;
+import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.Origin;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.history.Waits;
@@ -102,6 +104,8 @@ final class WorkflowHandle {
 
     boolean inLine;
     private String obstacle = "";
+    private RemainingCalls.@Nullable Group remaining;
+    private boolean removed;
 
     /** Null once the request is stored. */
     volatile @Nullable PendingStore storing;
@@ -143,6 +147,24 @@ final class WorkflowHandle {
     CompletableFuture<Void> stored() {
         PendingStore pending = storing;
         return pending == null ? CompletableFuture.completedFuture(null) : pending.stored;
+    }
+
+    /** Counts the calls that it has still to make, in place of those counted before. */
+    synchronized void countIn(RemainingCalls all, History history) {
+        regroup(all, removed || history.isComplete() ? null : all.join(origin.kind(), history));
+    }
+
+    /** Ends that count for good, because it has left its store. */
+    synchronized void removeFrom(RemainingCalls all) {
+        removed = true;
+        regroup(all, null);
+    }
+
+    private void regroup(RemainingCalls all, RemainingCalls.@Nullable Group next) {
+        if (remaining != null) {
+            all.leave(remaining);
+        }
+        remaining = next;
     }
 
     synchronized boolean isActive() {

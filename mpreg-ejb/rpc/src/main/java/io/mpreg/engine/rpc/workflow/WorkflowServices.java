@@ -4,6 +4,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.queue.spi.LongRetries;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
+import io.mpreg.engine.rpc.fit.WorkflowFit;
 import io.mpreg.engine.rpc.history.ResultPublication;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.DurableSettings;
@@ -31,6 +32,7 @@ public record WorkflowServices(
         MemoryAccount memory,
         WaitingResults waiting,
         WorkflowCounts counts,
+        WorkflowFit fit,
         Expectations expectations,
         ClusterLevel level,
         LongRetries retries,

@@ -1,0 +1,69 @@
+package io.mpreg.api.cdi.method;
+
+import io.mpreg.api.cdi.definition.MethodSignature;
+import io.mpreg.api.codec.mapping.ClassModel;
+import io.mpreg.api.codec.mapping.GenericTypes;
+import io.mpreg.api.codec.mapping.MappingRules;
+import io.mpreg.wire.rpc.FunctionSignature;
+import io.mpreg.wire.rpc.JsonKind;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Type;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The signatures of an application's functions, with which the nodes compare open workflows. */
+final class DeclaredFunctions {
+    private DeclaredFunctions() {}
+
+    /**
+     * Returns their entry among the application's definitions.
+     *
+     * @param rules empty for a codec of its own, which may read any JSON as any type
+     */
+    static String entry(List<ServedMethod> methods, Optional<MappingRules> rules) {
+        return FunctionSignature.entry(
+                methods.stream()
+                        .filter(FunctionMethod.class::isInstance)
+                        .map(method -> signature((FunctionMethod) method, rules))
+                        .sorted(
+                                Comparator.comparing(FunctionSignature::function)
+                                        .thenComparing(FunctionSignature::version))
+                        .toList());
+    }
+
+    private static FunctionSignature signature(
+            FunctionMethod method, Optional<MappingRules> rules) {
+        return new FunctionSignature(
+                method.annotation().value(),
+                method.annotation().version(),
+                method.signature().payloads().stream().map(one -> parameter(one, rules)).toList(),
+                method.signature().takesAll());
+    }
+
+    private static FunctionSignature.Parameter parameter(
+            MethodSignature.PayloadParameter one, Optional<MappingRules> rules) {
+        return new FunctionSignature.Parameter(
+                one.name(),
+                rules.map(known -> kind(GenericTypes.canonical(one.type()), known))
+                        .orElse(JsonKind.ANY),
+                MethodSignature.erased(one.type()) == Optional.class);
+    }
+
+    private static JsonKind kind(Type type, MappingRules rules) {
+        if (rules.converter(type, false) != null) {
+            return JsonKind.ANY;
+        }
+        Class<?> boxed = MethodType.methodType(GenericTypes.raw(type)).wrap().returnType();
+        ClassModel model = rules.model(boxed);
+        return switch (model.kind()) {
+            case OBJECT -> model.creator() != null ? JsonKind.OBJECT : JsonKind.ANY;
+            case COLLECTION -> JsonKind.LIST;
+            case SCALAR ->
+                    boxed == Boolean.class || Number.class.isAssignableFrom(boxed)
+                            ? JsonKind.SCALAR
+                            : JsonKind.ANY;
+            default -> JsonKind.ANY;
+        };
+    }
+}

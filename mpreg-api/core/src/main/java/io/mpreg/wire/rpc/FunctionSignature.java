@@ -1,0 +1,101 @@
+package io.mpreg.wire.rpc;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.wire.form.Form;
+import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.name.Version;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The arguments that an application's method takes as a function.
+ *
+ * @param anyNames whether it also takes any named arguments, as one map
+ */
+public record FunctionSignature(
+        String function, String version, List<Parameter> parameters, boolean anyNames) {
+    private static final String ENTRY = "functions ";
+    private static final Form<All> FORM = Form.builder(All.class).required("signatures").build();
+
+    /** A parameter that takes an argument. */
+    public record Parameter(String name, JsonKind json, boolean optional) {}
+
+    private record All(List<FunctionSignature> signatures) {}
+
+    /** Returns the entry of an application's definitions that has all its functions. */
+    public static String entry(List<FunctionSignature> all) {
+        return ENTRY + new String(FORM.toBytes(new All(all)), StandardCharsets.UTF_8);
+    }
+
+    public static boolean isEntry(String definition) {
+        return definition.startsWith(ENTRY);
+    }
+
+    /** Reads an {@link #entry}, or refuses it. */
+    public static List<FunctionSignature> ofEntry(String entry) {
+        try {
+            List<FunctionSignature> all =
+                    FORM.fromBytes(entry.substring(ENTRY.length()).getBytes(StandardCharsets.UTF_8))
+                            .signatures;
+            all.forEach(one -> Version.parse("version", one.version));
+            return all;
+        } catch (JsonException | MpregException e) {
+            throw MpregRequestException.field(
+                    "definitions",
+                    "'functions' must be followed by a JSON object with signatures: "
+                            + e.getMessage());
+        }
+    }
+
+    public List<String> names() {
+        return parameters.stream().map(Parameter::name).toList();
+    }
+
+    /** Returns why the method is sure to refuse a call; empty if it may take it. */
+    public Optional<String> misfit(List<JsonKind> args, Map<String, JsonKind> kwargs) {
+        if (anyNames && args.isEmpty()) {
+            return Optional.empty();
+        }
+        if (args.size() > parameters.size()) {
+            return reason("takes " + names() + ", but the step has " + args.size() + " arguments");
+        }
+        for (int i = 0; i < parameters.size(); i++) {
+            Parameter wanted = parameters.get(i);
+            JsonKind given = i < args.size() ? args.get(i) : kwargs.get(wanted.name);
+            if (given == null && !wanted.optional) {
+                return reason("takes " + names() + ", but the step lacks '" + wanted.name + "'");
+            }
+            if (given != null
+                    && given != JsonKind.ANY
+                    && wanted.json != JsonKind.ANY
+                    && given != wanted.json) {
+                return reason(
+                        "takes "
+                                + wanted.json.noun
+                                + " as '"
+                                + wanted.name
+                                + "', but the step has "
+                                + given.noun);
+            }
+        }
+        return kwargs.keySet().stream()
+                .filter(name -> names().indexOf(name) < args.size())
+                .sorted()
+                .findFirst()
+                .flatMap(
+                        name ->
+                                reason(
+                                        "takes "
+                                                + names()
+                                                + ", but the step also has '"
+                                                + name
+                                                + "'"));
+    }
+
+    private Optional<String> reason(String predicate) {
+        return Optional.of("function '" + function + "' " + predicate);
+    }
+}

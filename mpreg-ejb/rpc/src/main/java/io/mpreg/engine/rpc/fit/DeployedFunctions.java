@@ -1,0 +1,101 @@
+package io.mpreg.engine.rpc.fit;
+
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.engine.rpc.provider.Provider;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.wire.name.Version;
+import io.mpreg.wire.name.VersionConstraint;
+import io.mpreg.wire.rpc.FunctionSignature;
+import io.mpreg.wire.rpc.JsonKind;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The functions as the applications have declared them at their latest start. A declaration is
+ * whole and stays while its application is away, so an absent provider means nothing here.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class DeployedFunctions {
+    /** The time for which an instance with other methods is expected to be replaced. */
+    private static final Duration ROLLOUT = Duration.ofHours(1);
+
+    private record Declared(List<FunctionSignature> signatures, long since) {}
+
+    private final Supplier<Collection<Provider>> providers;
+    private final Clock clock;
+    private volatile Map<String, Declared> declared = Map.of();
+
+    public DeployedFunctions(Supplier<Collection<Provider>> providers, Clock clock) {
+        this.providers = providers;
+        this.clock = clock;
+    }
+
+    /** Replaces the signatures by function; a removed function has none. */
+    synchronized void replace(Map<String, List<FunctionSignature>> all) {
+        Map<String, Declared> next = new HashMap<>();
+        all.forEach(
+                (function, signatures) -> {
+                    Declared known = declared.get(function);
+                    next.put(
+                            function,
+                            known != null && known.signatures.equals(signatures)
+                                    ? known
+                                    : new Declared(signatures, clock.nanos()));
+                });
+        declared = next;
+    }
+
+    /** Returns why no method takes a call; empty if one may. */
+    public Optional<String> misfit(
+            String function,
+            VersionConstraint versions,
+            List<JsonKind> args,
+            Map<String, JsonKind> kwargs) {
+        Declared known = declared.get(function);
+        if (known == null) {
+            return Optional.empty();
+        }
+        Optional<String> reason =
+                Optional.of(
+                        "function '"
+                                + function
+                                + (known.signatures.isEmpty()
+                                        ? "' was removed or renamed"
+                                        : "' has no version " + versions.text()));
+        for (FunctionSignature signature : known.signatures) {
+            if (reason.isPresent()
+                    && versions.admits(Version.parse("version", signature.version()))) {
+                reason = signature.misfit(args, kwargs);
+            }
+        }
+        return reason.filter(
+                any ->
+                        providers.get().stream()
+                                .filter(
+                                        one ->
+                                                one.descriptor().name().equals(function)
+                                                        && versions.admits(
+                                                                one.descriptor().version()))
+                                .noneMatch(one -> mayStandIn(one, known)));
+    }
+
+    /* The declarations say nothing of other clusters, nor of handlers. An annotated method always describes its result. */
+    private boolean mayStandIn(Provider provider, Declared known) {
+        FunctionSpec spec = provider.descriptor().spec();
+        List<String> names = List.copyOf(spec.parameters().keySet());
+        return spec.result().isEmpty()
+                || !provider.reach().cluster().isEmpty()
+                || (clock.nanos() - known.since >= ROLLOUT.toNanos()
+                        && known.signatures.stream()
+                                .noneMatch(
+                                        one ->
+                                                one.version().equals(spec.version())
+                                                        && one.names().equals(names)));
+    }
+}
