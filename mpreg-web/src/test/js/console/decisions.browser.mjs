@@ -49,6 +49,13 @@ test("a cancelled workflow shows what stays done, and one verdict ends all of it
   await see("stays done", row("letter"));
 
   await visit("workflows?kind=refunds");
+  await press("Edit all…");
+  await dialog.locator("[name=step]").fill("file");
+  await dialog.getByLabel("Arguments").fill('{"1": "EUR"}');
+  await dialog.getByLabel("to confirm").fill("refunds");
+  await press("Edit all", dialog);
+  await see(/1 done, 1 refused/, dialog);
+  await press("Close", dialog);
   await press("Verdict for all…");
   await dialog.locator("[name=step]").fill("pay");
   await dialog.locator("[name=decision]").selectOption("NOT_DONE");

@@ -6,20 +6,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.LogLines;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.monitor.Alert;
+import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.rpc.MpregServices;
+import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.ApplicationDeclarer;
 import io.mpreg.api.workflow.Decision;
 import io.mpreg.api.workflow.Flow;
 import io.mpreg.api.workflow.Signal;
+import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.test.TestCluster;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,6 +86,19 @@ public class ChangedStepsTest {
 
         @MpregFunction("claims.release")
         void release(long reservation) {}
+    }
+
+    @Singleton
+    static class Failing {
+        @MpregFunction("claims.open")
+        CompletionStage<Claim> open() {
+            throw new IllegalStateException();
+        }
+
+        @MpregFunction("claims.name")
+        String name() {
+            throw new IllegalStateException();
+        }
     }
 
     private TestCluster cluster;
@@ -178,6 +196,44 @@ public class ChangedStepsTest {
                         release ->
                                 assertThat(release)
                                         .contains("takes a number or a boolean as 'reservation'"));
+    }
+
+    @Test
+    void oneEditThatFitsTheNewMethodLetsAllOfAKindFinish() {
+        start(1, "0.5", "");
+        deploy(Reserve.class, Release.class, ThirdParameter.class);
+        RpcClient rpc = cluster.client().rpc();
+
+        assertThatThrownBy(() -> rpc.decide("0", Decision.arguments("pay", "c", 1)))
+                .hasMessageContaining("lacks 'currency'");
+        assertThatThrownBy(() -> rpc.decide("0", Decision.arguments("pay", "c", 1, "EUR", 2)))
+                .hasMessageContaining("has 4 arguments");
+        rpc.decideAll(
+                WorkflowQuery.all().kind("settlement"),
+                Decision.argument("pay", "currency", "EUR"));
+        cluster.client().workflows().signal("0", APPROVED, 5L);
+
+        assertThat(misfits()).isEmpty();
+        assertThat(rpc.result("0").orElseThrow().succeeded()).isTrue();
+    }
+
+    @Test
+    void theValueOfAVerdictMustFitTheDeclaredResult() {
+        cluster = TestCluster.start(1, Map.of("mpreg.client.compatibility", "0.5"), Failing.class);
+        RpcClient rpc = cluster.client().rpc();
+        String id =
+                rpc.submit(
+                        RpcRequest.of(
+                                Command.of("open", "claims.open"),
+                                Command.of("name", "claims.name")));
+        cluster.advance(Duration.ofSeconds(25));
+
+        assertThatThrownBy(() -> rpc.decide(id, Decision.done("open", "c")))
+                .hasMessageContaining("returns an object, but the value is a text");
+        assertThatThrownBy(() -> rpc.decide(id, Decision.done("name", 17)))
+                .hasMessageContaining("returns a text");
+        assertThat(rpc.decide(id, Decision.done("open", new Claim("c")))).isTrue();
+        assertThat(rpc.decide(id, Decision.done("name", "17"))).isTrue();
     }
 
     @Test

@@ -31,13 +31,12 @@ function VerdictFields({ hasValue }) {
 
 const verdictValue = ({ payload }) => payload?.trim() && `"payload":${checked(payload, "The value")}`;
 
-const oneArgument = () => [
-  field("Position from 0, or name", "argument", { required: true }),
-  html`<label>New value as JSON<textarea name="json" rows="4" required /></label>`,
-];
+const BY_KEY = 'an object sets single ones by name or by position from 0, such as {"2": "EUR"}';
 
-const editValues = ({ argument, json }) =>
-  argument ? `"setArgs":{${JSON.stringify(argument.trim())}:${checked(json, "The value")}}` : `"args":${checked(json, "The arguments")}`;
+const argumentsField = (hint, json) =>
+  html`<label>Arguments as JSON<textarea name="json" rows="6" required defaultValue=${json} /><small class="note">${hint}</small></label>`;
+
+const editValues = (name, json) => `"${name}":${checked(json, "The arguments")}`;
 
 const decide = ({ requestId }, { step, isUndo }, decision, values) =>
   request("POST", path`workflows/${requestId}/decide`, body({ decision, step: step.name, compensation: isUndo }, values)).then(() => null);
@@ -55,15 +54,13 @@ export const verdict = (workflow, call) =>
     run: (given) => decide(workflow, call, given.decision, verdictValue(given)),
   });
 
-/** The action that changes the arguments of a call: all of them if they are known, and else one. */
+/** The action that changes the arguments of a call. */
 export function edit(workflow, call) {
   const next = workflow.nextTries?.find(({ step, compensation }) => step === call.step.name && compensation === call.isUndo);
   return action("Edit", {
     question: `Changes the arguments with which ${call.function} is called${call.state === "RETRYING" ? ", and tries it now" : ""}. Its idempotency key stays the same.`,
-    fields: next
-      ? html`<label>Arguments as a JSON array<textarea name="json" rows="8" defaultValue=${next.args} /></label>`
-      : oneArgument(),
-    run: (given) => decide(workflow, call, "EDIT", editValues(given)),
+    fields: argumentsField(`An array replaces all positional ones; ${BY_KEY}.`, next?.args),
+    run: ({ json }) => decide(workflow, call, "EDIT", editValues(json.trim().startsWith("[") ? "args" : "setArgs", json)),
   });
 }
 
@@ -88,10 +85,10 @@ export function forAll(selection) {
   return html`<p class="bar">
     ${action("Retry all", { question: `Ends the pauses of ${all}.`, run: () => decideAll({ ...selection, decision: "TRY_NOW" }) })}
     ${action("Edit all", {
-      question: `Replaces or adds one argument in ${all}. Their other arguments stay.`,
-      fields: [which(), oneArgument()],
+      question: `Replaces or adds arguments in ${all}.`,
+      fields: [which(), argumentsField(`The others stay: ${BY_KEY}.`)],
       typeName: selection.kind,
-      run: (given) => send("EDIT", given, editValues(given)),
+      run: (given) => send("EDIT", given, editValues("setArgs", given.json)),
     })}
     ${action("Verdict for all", {
       question: `Ends one call in ${all} that have tried it. A step that is not done fails, and those with a compensation are undone.`,

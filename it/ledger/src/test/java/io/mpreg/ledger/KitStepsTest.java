@@ -1,6 +1,7 @@
 package io.mpreg.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agroal.api.AgroalDataSource;
 import io.mpreg.api.MpregClient;
@@ -420,6 +421,20 @@ class KitStepsTest {
 
         assertThat(result().state()).isEqualTo(WorkflowState.CANCELLED);
         assertPaid(0);
+    }
+
+    @Test
+    void theRowOfAStepBeatsAVerdict() {
+        ending = number -> number == 1 ? thaw.join() : fail(new IOException());
+        freezeAFirstTry(PAY.retry(Retry.attempts(9).backoff(Duration.ofHours(1))));
+        thaw.complete("late");
+        cluster.advance(SOON);
+
+        assertThatThrownBy(() -> rpc().decide("claim", Decision.notDone("pay")))
+                .hasMessageContaining("has recorded its effect");
+        cluster.advance(SOON);
+
+        assertThat(result().result("pay").as(String.class)).isEqualTo("late");
     }
 
     @Test

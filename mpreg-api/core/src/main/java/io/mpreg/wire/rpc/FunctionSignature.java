@@ -2,6 +2,7 @@ package io.mpreg.wire.rpc;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.name.Version;
@@ -11,12 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The arguments that an application's method takes as a function.
+ * The arguments that an application's method takes as a function, and its result.
  *
  * @param anyNames whether it also takes any named arguments, as one map
  */
 public record FunctionSignature(
-        String function, String version, List<Parameter> parameters, boolean anyNames) {
+        String function,
+        String version,
+        List<Parameter> parameters,
+        boolean anyNames,
+        Optional<JsonKind> result) {
     private static final String ENTRY = "functions ";
     private static final Form<All> FORM = Form.builder(All.class).required("signatures").build();
 
@@ -93,6 +98,20 @@ public record FunctionSignature(
                                                 + ", but the step also has '"
                                                 + name
                                                 + "'"));
+    }
+
+    /** Returns why the method cannot have returned a value; empty if it may have. */
+    public Optional<String> resultMisfit(Payload value) {
+        JsonKind given = JsonKind.of(value);
+        JsonKind wanted = result.orElse(JsonKind.ANY);
+        boolean fits =
+                given == JsonKind.ANY
+                        || wanted == JsonKind.ANY
+                        || given == wanted
+                        || (wanted == JsonKind.TEXT && value.bytes()[0] == '"');
+        return fits
+                ? Optional.empty()
+                : reason("returns " + wanted.noun + ", but the value is " + given.noun);
     }
 
     private Optional<String> reason(String predicate) {

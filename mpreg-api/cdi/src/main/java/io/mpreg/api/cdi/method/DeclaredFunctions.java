@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.method;
 
+import io.mpreg.api.Payload;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.codec.mapping.ClassModel;
 import io.mpreg.api.codec.mapping.GenericTypes;
@@ -11,6 +12,8 @@ import java.lang.reflect.Type;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 
 /** The signatures of an application's functions, with which the nodes compare open workflows. */
 final class DeclaredFunctions {
@@ -38,7 +41,25 @@ final class DeclaredFunctions {
                 method.annotation().value(),
                 method.annotation().version(),
                 method.signature().payloads().stream().map(one -> parameter(one, rules)).toList(),
-                method.signature().takesAll());
+                method.signature().takesAll(),
+                rules.map(
+                        known ->
+                                result(method.signature().method().getGenericReturnType(), known)));
+    }
+
+    private static JsonKind result(Type declared, MappingRules rules) {
+        Class<?> raw = MethodSignature.erased(declared);
+        if (CompletionStage.class.isAssignableFrom(raw) || Future.class.isAssignableFrom(raw)) {
+            return result(MethodSignature.argument(declared), rules);
+        }
+        Type type = GenericTypes.canonical(declared);
+        if (raw == void.class
+                || raw == Void.class
+                || raw == Payload.class
+                || rules.converter(type, true) != null) {
+            return JsonKind.ANY;
+        }
+        return raw == String.class ? JsonKind.TEXT : kind(type, rules);
     }
 
     private static FunctionSignature.Parameter parameter(

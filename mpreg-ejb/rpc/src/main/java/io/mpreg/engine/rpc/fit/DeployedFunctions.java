@@ -1,6 +1,9 @@
 package io.mpreg.engine.rpc.fit;
 
+import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.engine.rpc.graph.CommandPlan;
+import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.name.Version;
@@ -49,6 +52,27 @@ public final class DeployedFunctions {
                                     : new Declared(signatures, clock.nanos()));
                 });
         declared = next;
+    }
+
+    /** Returns why no method can have returned a value for a call; empty if one may have. */
+    public Optional<String> resultMisfit(CommandPlan call, Payload value) {
+        CommandPlan.Requirements wanted = call.requirements();
+        Declared known = declared.get(wanted.function());
+        if (known == null || wanted.cluster().isPresent()) {
+            return Optional.empty();
+        }
+        return known.signatures.stream()
+                .filter(one -> wanted.versions().admits(Version.parse("version", one.version())))
+                .map(one -> one.resultMisfit(value))
+                .reduce((one, other) -> one.isEmpty() ? one : other)
+                .orElse(Optional.empty());
+    }
+
+    /** Returns why no method takes a call of a workflow; empty if one may. */
+    public Optional<String> misfit(CommandPlan plan, History history) {
+        RemainingCall call = RemainingCall.of("", plan, history);
+        return misfit(call.function(), call.versions(), call.args(), call.kwargs())
+                .filter(any -> plan.requirements().cluster().isEmpty());
     }
 
     /** Returns why no method takes a call; empty if one may. */

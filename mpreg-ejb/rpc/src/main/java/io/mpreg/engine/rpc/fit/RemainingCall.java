@@ -40,7 +40,7 @@ record RemainingCall(
         return all;
     }
 
-    private static RemainingCall of(String kind, CommandPlan plan, History history) {
+    static RemainingCall of(String kind, CommandPlan plan, History history) {
         Map<String, JsonKind> kwargs = new HashMap<>();
         plan.kwargs().forEach((name, arg) -> kwargs.put(name, json(arg, history)));
         return new RemainingCall(

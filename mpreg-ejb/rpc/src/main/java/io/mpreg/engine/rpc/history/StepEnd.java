@@ -39,7 +39,7 @@ public record StepEnd(boolean notDone, Optional<Payload> value) {
     }
 
     private static boolean isSame(Payload one, Payload other) {
-        return one.isJson() && other.isJson()
+        return (one.isJson() && other.isJson())
                 ? Objects.equals(Json.parse(one.bytes()), Json.parse(other.bytes()))
                 : one.equals(other);
     }

@@ -8,6 +8,7 @@ import io.mpreg.api.rpc.EventDependency.Operator;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.rpc.fit.DeployedFunctions;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.LazyJson;
 import io.mpreg.engine.rpc.graph.ValuePath;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  *
  * @param maxBytes the room for a value in a record
  */
-record DecisionChecks(History history, Permissions by, long maxBytes) {
+record DecisionChecks(History history, Permissions by, DeployedFunctions functions, long maxBytes) {
 
     /**
      * Refuses an operator who may not make all the calls that a value can reach. They are made with
@@ -64,11 +65,23 @@ record DecisionChecks(History history, Permissions by, long maxBytes) {
     /** Refuses arguments that the function of a call cannot take. */
     void checkArguments(CommandPlan call, ArgumentEdits edits) {
         checkSize(edits.encode());
+        functions
+                .misfit(edits.applyTo(call), history)
+                .ifPresent(
+                        reason -> {
+                            throw MpregRequestException.field("args", "after this edit, " + reason);
+                        });
     }
 
     /** Refuses a value that the function cannot have returned, or that later calls cannot use. */
     void checkValue(CommandPlan call, Payload value) {
         checkSize(value);
+        functions
+                .resultMisfit(call, value)
+                .ifPresent(
+                        reason -> {
+                            throw MpregRequestException.field("payload", reason);
+                        });
         LazyJson json = new LazyJson(value);
         for (CommandPlan user : reachedFrom(call)) {
             if (history.outcome(history.graph.commandOf(user).index()) == null) {

@@ -433,7 +433,11 @@ final class Workflow implements WorkflowView.Present {
                 writer,
                 stopping,
                 calls::voidRow,
-                new DecisionChecks(history, by, store.records.maxBytes() - Verdicts.FACT_BYTES),
+                new DecisionChecks(
+                        history,
+                        by,
+                        store.services.fit().functions(),
+                        store.records.maxBytes() - Verdicts.FACT_BYTES),
                 this::isBusy,
                 store.now(resident));
     }
