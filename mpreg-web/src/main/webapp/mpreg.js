@@ -60,6 +60,7 @@ const EDITION_OPTIONS = {
   typedReferences: [false, true, true, true],
   longRetries: [false, false, false, true],
   undoOnPurpose: [false, false, false, true],
+  keepResults: [false, false, false, true],
 };
 /** Operations that carry commands. */
 const WITH_COMMANDS = /^rpc\.(call|submit|explain)$/;
@@ -195,12 +196,13 @@ export function inOrder(...commands) {
  * @typedef {object} Options
  * @property {string} [client] the name of the application, for the node
  * @property {"0.2"|"0.3"|"0.4"|"0.5"} [compatibility] the release that the program was written for; "0.4" unless set. It sets the
- *   defaults of the next seven options, see docs/reference/editions.md
+ *   defaults of the next eight options, see docs/reference/editions.md
  * @property {boolean} [namesYield] whether a persistent name stops refusing publishers after a day without a subscriber
  * @property {boolean} [oneEventEach] whether consecutive steps that wait for the same pattern need an event each
  * @property {boolean} [strictIds] whether a workflow is refused while an absent node may have its id
  * @property {boolean} [stepTimeouts] whether a workflow's `timeoutMs` limits each step, and not all together
  * @property {boolean} [undoOnPurpose] whether a step that fails without a refusal is tried again and then waits for an operator
+ * @property {boolean} [keepResults] whether a workflow's result stays for its whole time, however many others end
  * @property {boolean} [typedReferences] whether the arguments of `invoke` are always data
  * @property {boolean} [longRetries] whether a message that a consumer, persistent subscriber or function by topic rejects gets 20 tries over a day
  * @property {number} [timeoutMs] the request timeout; 30 000 unless set
@@ -490,11 +492,12 @@ function startsWorkflow(op, fields) {
 }
 
 /* Adds the options that differ from edition 0.4 to the request for a workflow, unless it has its own. */
-function withEdition(fields, { oneEventEach, strictIds, stepTimeouts, undoOnPurpose }) {
+function withEdition(fields, { oneEventEach, strictIds, stepTimeouts, undoOnPurpose, keepResults }) {
   return {
     ...(oneEventEach ? {} : { oneEventEach }),
     ...(strictIds ? {} : { strictIds }),
     ...(undoOnPurpose ? { undoOnPurpose } : {}),
+    ...(keepResults ? { keepResults } : {}),
     ...fields,
     ...(stepTimeouts ? {} : { headers: { ...fields.headers, "mpreg.client.compatibility": "0.2" } }),
   };
@@ -2493,7 +2496,8 @@ export class Mpreg {
       checkTimes(fields.commands);
       demand = this.#features.includes("workflows") ? undefined : workflowDemandOf(fields);
       demand ??= this.#features.includes("signals") ? sharedEventDemandOf(fields) : signalDemandOf(fields);
-      demand ??= fields.undoOnPurpose ? { field: "undoOnPurpose", feature: "workflowOptions", what: "the workflows of edition 0.5" } : undefined;
+      const field = ["undoOnPurpose", "keepResults"].find((option) => fields[option]);
+      demand ??= field ? { field, feature: "workflowOptions", what: "the workflows of edition 0.5" } : undefined;
     } else if (op === "rpc.workflows") {
       demand = signalDemandOf(fields);
     }

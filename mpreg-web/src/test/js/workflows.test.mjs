@@ -162,7 +162,7 @@ test("a workflow carries the options that its edition, its client or its request
   };
   const off = { oneEventEach: false, strictIds: false };
   assert.deepEqual(await sent({}), {});
-  assert.deepEqual(await sent({ compatibility: 0.5, undoOnPurpose: false }), {});
+  assert.deepEqual(await sent({ compatibility: 0.5, undoOnPurpose: false, keepResults: false }), {});
   assert.deepEqual(await sent({ compatibility: " v0.3.0" }), off);
   assert.deepEqual(await sent({ compatibility: "0.2" }), { ...off, headers: { "mpreg.client.compatibility": "0.2" } });
   assert.deepEqual(await sent({ compatibility: "0.3", strictIds: true }, { oneEventEach: true }), { oneEventEach: true });
@@ -173,9 +173,10 @@ test("a workflow of edition 0.5 is undone only on purpose, which an older node c
   const it = offering("workflowOptions");
   await (await it.connect({ compatibility: "0.5" })).submit([command("a")]);
   assert.equal(it.of("rpc.submit")[0].undoOnPurpose, true);
+  assert.equal(it.of("rpc.submit")[0].keepResults, true);
   const older = await offering().connect({ compatibility: "0.5" });
   await assert.rejects(older.submit([command("a")]), { details: { field: "undoOnPurpose" } });
-  assert.equal(await older.submit([command("a")], { undoOnPurpose: false }), "r");
+  assert.equal(await older.submit([command("a")], { undoOnPurpose: false, keepResults: false }), "r");
 });
 
 test("in edition 0.2 invoke passes references on", async () => {

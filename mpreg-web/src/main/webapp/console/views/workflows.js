@@ -236,6 +236,7 @@ export function Workflow({ name, query }) {
   const view = (report) => {
     const workflow = marked(report);
     const { steps, stuck, reason, trouble, remedy, endedAt } = workflow;
+    if (steps.length === 0) return html`<p class="bar"><span>${condition(workflow)}</span><span class="note">${reason}</span></p>`;
     const commands = steps.map(asCommand);
     const focus = commands.find((command) => command.name === query.step) ?? mostUrgent(commands);
     const held = steps.filter((step) => calls(step).some((call) => call.stuck));

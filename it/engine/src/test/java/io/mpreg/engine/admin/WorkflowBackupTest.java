@@ -14,6 +14,7 @@ import io.mpreg.engine.gate.Caller;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -87,6 +88,27 @@ class WorkflowBackupTest extends BackupFixture {
                         id ->
                                 nodes.blocking(() -> rpc("z").result(id)).orElseThrow().state()
                                         == WorkflowState.SUCCEEDED);
+    }
+
+    @Test
+    void anArchivedIdRunsOnceAfterARestore() {
+        keys.put("mpreg.rpc.durable-results", "1");
+        begin("a");
+        provide();
+        for (String id : List.of("old", "new")) {
+            submit("a", id);
+            pack(id);
+        }
+        send(200, "GET /backup");
+        calls.clear();
+        wipe("x");
+        provide();
+
+        assertThat(restore("{}").text("phase")).isEqualTo("DONE");
+        submit("x", "old");
+        pass(1_000);
+
+        assertThat(calls).isEmpty();
     }
 
     @ParameterizedTest

@@ -62,7 +62,11 @@ class RemoteSignalsTest {
                                     });
                 }
                 case "subscriber" -> {
-                    client.topics().subscribe("in", Integer.class, message -> pay.getAsBoolean());
+                    client.topics()
+                            .subscribe(
+                                    "in",
+                                    Integer.class,
+                                    message -> answers.add(rpc.signal("w", "paid", 1)));
                     Publication twice =
                             Publication.on("in")
                                     .payload(1)

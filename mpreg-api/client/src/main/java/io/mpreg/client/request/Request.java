@@ -198,18 +198,20 @@ public final class Request {
                                         + EditionOption.ONE_EVENT_EACH.key()
                                         + ")");
                     }
-                    if (!terms.features().contains(Feature.WORKFLOW_OPTIONS)
-                            && calls.get().stream()
-                                    .filter(this::isWorkflow)
-                                    .anyMatch(call -> call.flag(WorkflowOptions.UNDO_ON_PURPOSE))) {
-                        refuse(
-                                WorkflowOptions.UNDO_ON_PURPOSE,
-                                "the workflows of edition 0.5 ("
-                                        + EditionOption.UNDO_ON_PURPOSE.key()
-                                        + ")");
-                    }
+                    requireOption(
+                            calls, WorkflowOptions.UNDO_ON_PURPOSE, EditionOption.UNDO_ON_PURPOSE);
+                    requireOption(calls, WorkflowOptions.KEEP_RESULTS, EditionOption.KEEP_RESULTS);
                 };
         return this;
+    }
+
+    private void requireOption(Supplier<List<Fields>> calls, String field, EditionOption option) {
+        if (!terms.features().contains(Feature.WORKFLOW_OPTIONS)
+                && calls.get().stream()
+                        .filter(this::isWorkflow)
+                        .anyMatch(call -> call.flag(field))) {
+            refuse(field, "the workflows of edition 0.5 (" + option.key() + ")");
+        }
     }
 
     /** Keeps a signal from a node that would ignore its id. */

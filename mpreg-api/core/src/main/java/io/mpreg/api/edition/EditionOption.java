@@ -95,6 +95,13 @@ public enum EditionOption {
     SIGNAL_IDS(false, false, false, true),
 
     /**
+     * A workflow's result stays for its whole time, by default a week unless it has succeeded, and
+     * a kind without room for more is refused. If false, only the id and the state stay beyond
+     * {@code mpreg.rpc.durable-results}, and a kind without room loses its oldest ids.
+     */
+    KEEP_RESULTS(false, false, false, true),
+
+    /**
      * A flow refuses a {@code field} whose name the codec cannot tell, and {@code GREATER} or
      * {@code LESS} for a field with a text format of its own. A flow that is never started is
      * logged as an error. If false, each of these is a warning.

@@ -75,7 +75,8 @@ public final class Feature {
     public static final String LATE = "late";
 
     /**
-     * The options {@code oneEventEach}, {@code strictIds} and {@code undoOnPurpose} of a workflow.
+     * The options {@code oneEventEach}, {@code strictIds}, {@code signalId}, {@code keepResults}
+     * and {@code undoOnPurpose} of a workflow.
      */
     public static final String WORKFLOW_OPTIONS = "workflowOptions";
 

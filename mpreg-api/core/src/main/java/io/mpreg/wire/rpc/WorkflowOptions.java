@@ -28,13 +28,17 @@ public final class WorkflowOptions {
     /** The field of {@link EditionOption#UNDO_ON_PURPOSE}. */
     public static final String UNDO_ON_PURPOSE = "undoOnPurpose";
 
+    /** The field of {@link EditionOption#KEEP_RESULTS}. */
+    public static final String KEEP_RESULTS = "keepResults";
+
     private record Field(String name, EditionOption option) {}
 
     private static final List<Field> FIELDS =
             List.of(
                     new Field(ONE_EVENT_EACH, EditionOption.ONE_EVENT_EACH),
                     new Field("strictIds", EditionOption.STRICT_IDS),
-                    new Field(UNDO_ON_PURPOSE, EditionOption.UNDO_ON_PURPOSE));
+                    new Field(UNDO_ON_PURPOSE, EditionOption.UNDO_ON_PURPOSE),
+                    new Field(KEEP_RESULTS, EditionOption.KEEP_RESULTS));
 
     private WorkflowOptions() {}
 
@@ -47,9 +51,9 @@ public final class WorkflowOptions {
         return Edition.DEFAULT.has(option);
     }
 
-    /* Signals, listeners and calls by topic have nothing to undo, and must reach older nodes too. */
+    /* Signals, listeners and calls by topic have nothing to undo or to keep, and must reach older nodes too. */
     private static boolean applies(EditionOption option, RpcRequest request) {
-        return option != EditionOption.UNDO_ON_PURPOSE
+        return (option != EditionOption.UNDO_ON_PURPOSE && option != EditionOption.KEEP_RESULTS)
                 || !(WorkflowFunctions.serves(request.kind().orElse(""))
                         || TriggeredCalls.includes(request));
     }

@@ -81,6 +81,7 @@ public enum Metric {
     RPC_WORKFLOWS_ENDED(Type.COUNTER, "Workflows that have ended", "state"),
     RPC_COMPENSATION_FAILURES(Type.COUNTER, "Failed tries of compensations"),
     RPC_RESULTS_DROPPED(Type.COUNTER, "Results of workflows dropped early to make room"),
+    RPC_IDS_DROPPED(Type.COUNTER, "Ids of ended workflows dropped early to make room"),
     /** Results: {@code hit}, {@code miss}. */
     CACHE_REQUESTS(Type.COUNTER, "Reads of a region", "region", "result"),
     CACHE_ENTRIES(Type.GAUGE, "Entries in a region", "region"),

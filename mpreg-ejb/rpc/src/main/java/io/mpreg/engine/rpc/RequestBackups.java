@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.engine.rpc.archive.ArchiveBlock;
 import io.mpreg.engine.rpc.cluster.ClusterStores;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.history.Fact;
@@ -70,6 +71,13 @@ public final class RequestBackups {
     /** Throws unless this release can read the records of a request. */
     public static void verify(SavedRequest saved) {
         Payload first = saved.records().get(0).payload();
+        if (saved.ended() && ArchiveBlock.isBlock(first)) {
+            ArchiveBlock block = ArchiveBlock.decode(first);
+            if (!saved.id().equals(block.id()) || block.items().size() != block.hashes().size()) {
+                throw new IllegalArgumentException("a block of ended workflows is not whole");
+            }
+            return;
+        }
         if (!saved.id()
                 .equals(
                         saved.ended()
@@ -98,6 +106,18 @@ public final class RequestBackups {
         BiFunction<MoveStep.Kind, Payload, CompletableFuture<MoveStep.Answer>> step =
                 (kind, stored) -> send(kind, saved.id(), attempt, stored);
         Payload first = saved.records().get(0).payload();
+        if (ArchiveBlock.isBlock(first)) {
+            return step.apply(MoveStep.Kind.ARCHIVE, first)
+                    .thenApply(
+                            answer -> {
+                                if (answer == MoveStep.Answer.REFUSED) {
+                                    throw MpregException.of(
+                                            ErrorCode.LIMIT_REACHED,
+                                            "there is no room for the ended workflows (mpreg.queue.max-bytes, mpreg.node.memory), or a node runs 0.4.0; raise the limit or upgrade, and repeat the restore");
+                                }
+                                return answer;
+                            });
+        }
         if (saved.ended()) {
             return step.apply(MoveStep.Kind.RESULT, first);
         }

@@ -154,6 +154,7 @@ public enum FrameType {
     STEP_RUNNING(186),
     WORKFLOW_CHANGED(187),
     WORKFLOW_HOLDERS(188),
+    WORKFLOW_ARCHIVED_IDS(199),
     STEP_VALUE(198),
 
     // Locks and counters.

@@ -101,7 +101,13 @@ final class WorkflowResource {
     static Row result(Inquiry in) {
         return in.perform("rpc.result", any -> rpc(in).result(in.text(ID)))
                 .map(result -> Row.of(ResultForm.withState(result)))
-                .orElseThrow(() -> conflict(in, status(in), "it has no result yet; ask again"));
+                .orElseThrow(
+                        () -> {
+                            WorkflowStatus status = status(in);
+                            return status.steps().isEmpty()
+                                    ? MpregRequestException.notFound("result", in.text(ID))
+                                    : conflict(in, status, "it has no result yet; ask again");
+                        });
     }
 
     static Row submit(Inquiry in) {

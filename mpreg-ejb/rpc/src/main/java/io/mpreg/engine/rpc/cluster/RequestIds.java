@@ -8,13 +8,15 @@ import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.registry.spi.StoredWork;
+import io.mpreg.engine.rpc.archive.ArchiveBlock;
+import io.mpreg.engine.rpc.archive.IdHash;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.run.RequestIdentity;
 import io.mpreg.engine.rpc.workflow.OutgoingMoves;
 import io.mpreg.wire.form.FieldTypes;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,7 +31,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +47,6 @@ final class RequestIds {
     /** The key that says that the others are complete. */
     private static final String COMPLETE = "";
 
-    private static final int BUCKETS = 1_024;
     private static final Duration REFRESH = Duration.ofMinutes(1);
     private static final byte[] NONE = {};
 
@@ -60,14 +60,11 @@ final class RequestIds {
                             BodyCodec.of(Holders.class))
                     .in(Lane.CALLS);
 
-    private record Copy(Member of, Map<String, byte[]> buckets) {
-        boolean has(String id) {
-            return contains(buckets.getOrDefault(bucket(id), NONE), hash(id));
-        }
-    }
+    private record Copy(Member of, Map<String, byte[]> buckets) {}
 
     private final Cluster cluster;
     private final QueuedCalls own;
+    private final ArchivedIds archived;
     private final Consumer<Consumer<String>> claimed;
     private final Map<String, Copy> copies = new ConcurrentHashMap<>();
 
@@ -88,42 +85,51 @@ final class RequestIds {
      *
      * @param claimed passes on those that are being submitted
      */
-    RequestIds(Cluster cluster, QueuedCalls own, Consumer<Consumer<String>> claimed) {
+    RequestIds(
+            Cluster cluster,
+            QueuedCalls own,
+            MemoryAccount memory,
+            Consumer<Consumer<String>> claimed) {
         this.cluster = cluster;
         this.own = own;
+        this.archived = new ArchivedIds(cluster, own::archive, memory);
         this.claimed = claimed;
         this.mark = new WorkMark(cluster);
         cluster.catalog().watch(KIND, this::changed);
         cluster.onLost(member -> forgetIfCutOff());
         cluster.questions().answer(HOLDERS, id -> holders(copies, id));
         refresh();
-        cluster.workers().repeat(REFRESH, this::refresh);
+        cluster.workers()
+                .repeat(
+                        REFRESH,
+                        () -> {
+                            refresh();
+                            archived.review();
+                        });
     }
 
     private static String bucket(String id) {
-        return Integer.toString(Math.floorMod(id.hashCode(), BUCKETS), Character.MAX_RADIX);
+        return Integer.toString(IdHash.of(id).bucket(), Character.MAX_RADIX);
     }
 
     private static int hash(String id) {
-        CRC32C sum = new CRC32C();
-        sum.update(id.getBytes(StandardCharsets.UTF_8));
-        return (int) sum.getValue();
+        return IdHash.of(id).sum();
     }
 
-    private static boolean contains(byte[] hashes, int wanted) {
-        for (ByteBuffer in = ByteBuffer.wrap(hashes); in.hasRemaining(); ) {
-            if (in.getInt() == wanted) {
-                return true;
-            }
-        }
-        return false;
+    private boolean has(Copy copy, String id) {
+        IdHash hash = IdHash.of(id);
+        return hash.isIn(copy.buckets.getOrDefault(bucket(id), NONE))
+                || archived.has(copy.of.node(), hash);
     }
 
-    /** Publishes an id. */
+    /** Publishes an id, or those of a block that has moved here. */
     synchronized void add(String id) {
+        if (ArchiveBlock.isBlockId(id)) {
+            archived.publish();
+        }
         String key = bucket(id);
         byte[] known = published.getOrDefault(key, NONE);
-        if (!contains(known, hash(id))) {
+        if (!IdHash.of(id).isIn(known)) {
             publish(
                     key,
                     ByteBuffer.allocate(known.length + Integer.BYTES)
@@ -167,6 +173,7 @@ final class RequestIds {
         Consumer<String> sink =
                 id -> buckets.computeIfAbsent(bucket(id), any -> IntStream.builder()).add(hash(id));
         StoredWork work;
+        boolean hasArchive;
         try {
             claimed.accept(sink);
             work =
@@ -174,18 +181,15 @@ final class RequestIds {
                             ? new StoredWork(own.keepsResultsFor())
                             : StoredWork.OPEN;
             own.forEachId(sink);
+            // The members hear of a new block before its ids leave the buckets.
+            hasArchive = archived.publish();
         } catch (MpregException unreadable) {
             return;
         }
-        mark.set(buckets.isEmpty() ? Optional.empty() : Optional.of(work));
+        mark.set(buckets.isEmpty() && !hasArchive ? Optional.empty() : Optional.of(work));
         published.keySet().forEach(key -> buckets.putIfAbsent(key, IntStream.builder()));
         buckets.forEach(
-                (key, hashes) -> {
-                    int[] sorted = hashes.build().sorted().toArray();
-                    ByteBuffer bytes = ByteBuffer.allocate(sorted.length * Integer.BYTES);
-                    bytes.asIntBuffer().put(sorted);
-                    publish(key, bytes.array());
-                });
+                (key, hashes) -> publish(key, IdHash.pack(hashes.build().sorted().toArray())));
         publish(COMPLETE, NONE);
     }
 
@@ -247,12 +251,13 @@ final class RequestIds {
                         });
     }
 
-    private static Holders holders(Map<String, Copy> copies, String id) {
+    private Holders holders(Map<String, Copy> copies, String id) {
         Holders known = new Holders(new ArrayList<>(), new ArrayList<>());
         copies.forEach(
                 (node, copy) -> {
-                    if (copy.buckets.containsKey(COMPLETE)) {
-                        (copy.has(id) ? known.possible : known.excluded).add(node);
+                    if (copy.buckets.containsKey(COMPLETE)
+                            && (archived.isWhole(node) || has(copy, id))) {
+                        (has(copy, id) ? known.possible : known.excluded).add(node);
                     }
                 });
         return known;
@@ -265,7 +270,7 @@ final class RequestIds {
 
     boolean isKnownToHave(String node, String id) {
         Copy copy = copies.getOrDefault(node, outdated.get(node));
-        return (copy != null && copy.has(id))
+        return (copy != null && has(copy, id))
                 || RequestIdentity.nodeOf(id).equals(Optional.of(node));
     }
 

@@ -62,6 +62,7 @@ public final class Submissions {
                 new RequestIds(
                         cluster,
                         durable.own(),
+                        durable.services().workflows().memory(),
                         sink ->
                                 claims.forEach(
                                         (id, claim) -> {

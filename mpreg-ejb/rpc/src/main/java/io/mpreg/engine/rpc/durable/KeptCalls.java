@@ -102,6 +102,12 @@ public final class KeptCalls {
                                     + EditionOption.UNDO_ON_PURPOSE.key()
                                     + ")");
         }
+        if (draft.call().keepsResult()) {
+            services.workflows()
+                    .level()
+                    .requireNoOlderNode(
+                            "a workflow of edition 0.5 (" + EditionOption.KEEP_RESULTS.key() + ")");
+        }
         return draft;
     }
 

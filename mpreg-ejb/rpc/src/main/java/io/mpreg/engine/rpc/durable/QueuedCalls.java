@@ -12,6 +12,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
+import io.mpreg.engine.rpc.archive.ResultArchive;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.history.WorkflowListing;
 import io.mpreg.engine.rpc.run.OpenRequests;
@@ -295,25 +296,25 @@ public final class QueuedCalls implements CallStore {
         return ifOpen(open -> open.queries().result(id, caller), Optional.empty());
     }
 
-    /**
-     * Returns the summary of a request without reading storage; empty if the request is unknown.
-     */
+    /** Returns the summary of a request; empty if the request is unknown. */
     public Optional<WorkflowInfo> info(String id, Permissions by) {
         return ifOpen(open -> open.queries().info(id, by), Optional.empty());
     }
 
-    /** Returns the result of a request, or its state while it is open; empty if it is unknown. */
+    /** Returns the result of a request, or its state while it has none; empty if it is unknown. */
     public Optional<KnownRequest> find(String id, ClientContext caller) {
         return info(id, caller.permissions())
-                .flatMap(
+                .map(
                         info ->
-                                info.endedAt().isPresent()
-                                        ? result(id, caller).map(KnownRequest::ended)
-                                        : Optional.of(
-                                                new KnownRequest(
-                                                        info.state(),
-                                                        info.stuck(),
-                                                        Optional.empty())));
+                                info.endedAt()
+                                        .flatMap(any -> result(id, caller))
+                                        .map(KnownRequest::ended)
+                                        .orElseGet(
+                                                () ->
+                                                        new KnownRequest(
+                                                                info.state(),
+                                                                info.stuck(),
+                                                                Optional.empty())));
     }
 
     /** Yields the state of a request and its commands; empty if the request is unknown. */
@@ -375,7 +376,7 @@ public final class QueuedCalls implements CallStore {
         return ifOpen(open -> open.queries().watch(id, by), Optional.empty());
     }
 
-    /** Passes on the ids of all requests and results. */
+    /** Passes on the ids of the workflows that are not archived. */
     public void forEachId(Consumer<String> sink) {
         this.<Optional<Workflows>>ifOpen(Optional::of, Optional.empty())
                 .ifPresent(open -> open.queries().forEachId(sink));
@@ -384,6 +385,11 @@ public final class QueuedCalls implements CallStore {
     /** Returns the milliseconds until the last result expires; 0 without any. */
     public long keepsResultsFor() {
         return ifOpen(Workflows::keepsResultsFor, 0L);
+    }
+
+    /** Returns the archive, once the workflows have been read. */
+    public Optional<ResultArchive> archive() {
+        return Optional.ofNullable(workflows).map(Workflows::archive);
     }
 
     /** Sets the listener for the ids of the requests that move here. */

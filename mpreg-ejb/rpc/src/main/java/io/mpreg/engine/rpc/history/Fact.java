@@ -272,6 +272,7 @@ public sealed interface Fact {
      *
      * @param functions the called functions, with blanks between them; empty if they are too many
      * @param announcement the id of the message for {@code onEnd}
+     * @param keepResult whether the result lasts as long as the id
      */
     record End(
             long at,
@@ -284,6 +285,7 @@ public sealed interface Fact {
             Optional<String> announcement,
             List<WorkflowStatus.Step> steps,
             Optional<StopCause> cause,
+            boolean keepResult,
             Optional<String> kind)
             implements Fact {
 
@@ -307,6 +309,7 @@ public sealed interface Fact {
                     announcement,
                     steps,
                     cause,
+                    keepResult,
                     kind);
         }
     }

@@ -31,6 +31,13 @@ public record Origin(String owner, String functions, String kind) {
         return CallRights.seesResult(reader, owner, names());
     }
 
+    /**
+     * Returns the name under which workflows share a limit: their kind, or else their functions.
+     */
+    public String share() {
+        return kind.isEmpty() ? functions : kind;
+    }
+
     public Optional<String> givenKind() {
         return kind.isEmpty() ? Optional.empty() : Optional.of(kind);
     }

@@ -77,6 +77,7 @@ public final class ResultComposer {
                                 announcement.map(Ulid::toString),
                                 shown,
                                 view.cause(),
+                                stored.keepsResult(),
                                 stored.request().kind());
         // The details of the steps give way before any value.
         Composed composed = compose(endOf.apply(steps), limit);

@@ -199,6 +199,10 @@ public record StoredCall(
         return read(Payload.json(Json.write(object)));
     }
 
+    public boolean keepsResult() {
+        return WorkflowOptions.has(request, EditionOption.KEEP_RESULTS);
+    }
+
     public Origin origin() {
         return new Origin(caller.owner(), functions(), request.kind().orElse(""));
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A submitted request as {@code rpc.result} shows it: its result, or its state while it is open.
+ * A submitted request as {@code rpc.result} shows it: its result, or its state while it has none.
  *
  * @param stuck whether an open request needs an operator
  */

@@ -10,7 +10,8 @@ import java.util.Optional;
 /**
  * A durable request in a backup. The names of the components are part of that format.
  *
- * @param records its result if it has ended; otherwise the request, and then its facts
+ * @param records its result if it has ended, or a block of the archive; otherwise the request, and
+ *     then its facts
  */
 public record SavedRequest(String id, boolean ended, List<Part> records) {
     public static final Form<SavedRequest> FORM = Form.of(SavedRequest.class);

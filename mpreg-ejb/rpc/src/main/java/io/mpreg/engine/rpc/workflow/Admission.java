@@ -3,16 +3,18 @@ package io.mpreg.engine.rpc.workflow;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.gate.UserLimits;
+import io.mpreg.engine.rpc.archive.Shares;
+import io.mpreg.engine.rpc.history.StoredCall;
+import io.mpreg.wire.text.LogText;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open requests of one store by id, within the limits of their number, their bytes and the
- * heap.
+ * The open workflows of one store by id, within the limits of their number, their bytes and the
+ * heap. Their kinds have {@link Shares} of the first two.
  *
  * <p>A triggered function keeps its place here until the calls that its own messages trigger are
  * stored. If these were refused at the limit, a full store could never drain. So such chained calls
@@ -37,7 +39,9 @@ final class Admission {
     private final ResultIndex results;
     private final WorkflowServices services;
     private final Map<String, WorkflowHandle> open = new ConcurrentHashMap<>();
-    private final AtomicLong bytes = new AtomicLong();
+    private final Shares count = new Shares();
+    private final Shares bytes = new Shares();
+    private final Shares signalCount = new Shares();
     final KeptSignals signals = new KeptSignals();
 
     Admission(WorkflowStore store, ResultIndex results) {
@@ -54,17 +58,28 @@ final class Admission {
         return open.values();
     }
 
-    /** Refuses a further request of this size. */
-    void check(int size) {
-        check(size, false);
+    /** Refuses a further workflow as its submission would. */
+    void check(StoredCall call) {
+        checkResult(call);
+        check(call.origin().share(), call.payload().size(), false);
     }
 
-    private void check(int size, boolean chained) {
+    /** Refuses a new workflow whose result could not be kept. */
+    void checkResult(StoredCall call) {
+        if (call.keepsResult()) {
+            results.archive.requireRoom(call.origin().share());
+        }
+    }
+
+    private void check(String share, int size, boolean chained) {
         int limit = services.settings().maxCalls();
-        if (open.size() - (chained ? CHAINED_CALLS : 0) >= limit) {
+        if (count.charge(share) - (chained ? CHAINED_CALLS : 0) >= limit) {
             throw MpregLimitException.of(
-                    limit
-                            + " durable requests are waiting, which is the limit (mpreg.rpc.durable-calls); try again later",
+                    "the open workflows '"
+                            + LogText.of(share)
+                            + "' have used up their share of the limit of "
+                            + limit
+                            + " (mpreg.rpc.durable-calls); try again later",
                     limit);
         }
         long capacity =
@@ -72,10 +87,11 @@ final class Admission {
                         store.records.capacity(),
                         Math.max(
                                 0,
-                                store.records.journalBytes() / JOURNAL_PART - results.bytes() / 2));
-        if (bytes.get() + size - (chained ? capacity / 2 : 0) > capacity) {
+                                store.records.journalBytes() / JOURNAL_PART
+                                        - results.bytes.charge(share) / 2));
+        if (bytes.charge(share) + size - (chained ? capacity / 2 : 0) > capacity) {
             throw MpregLimitException.of(
-                    "the durable requests would have more than "
+                    "the open workflows would have more than "
                             + capacity
                             + " bytes, which is the limit (mpreg.queue.max-bytes, or a quarter of the journal, less what kept results take of mpreg.journal.max-bytes or of the disk); try again later",
                     capacity);
@@ -88,9 +104,9 @@ final class Admission {
      * @param extra the heap that it needs besides, and that others book
      */
     void admit(WorkflowHandle resident, long extra, UserLimits limits) {
-        check(resident.size, resident.chained);
+        check(resident.origin.share(), resident.size, resident.chained);
         int maxSignals = Math.max(1, services.settings().maxCalls() / SIGNALS_PART);
-        if (resident.signal != null && signals.count() >= maxSignals) {
+        if (resident.signal != null && signalCount.charge(resident.signal.share()) >= maxSignals) {
             throw MpregLimitException.of(
                     maxSignals
                             + " signals wait for their workflows, which is the limit (a tenth of mpreg.rpc.durable-calls); see 'mpreg workflow ls --kind "
@@ -112,17 +128,25 @@ final class Admission {
     /** Adds a request that is stored already, whatever the limits. */
     void add(WorkflowHandle resident) {
         services.memory().add(resident.bytes());
-        bytes.addAndGet(resident.size);
+        book(resident, 1);
         if (resident.signal != null) {
             signals.add(resident.signal.line(), resident);
         }
         open.put(resident.id, resident);
     }
 
+    private void book(WorkflowHandle resident, long sign) {
+        count.add(resident.origin.share(), sign);
+        bytes.add(resident.origin.share(), sign * resident.size);
+        if (resident.signal != null) {
+            signalCount.add(resident.signal.share(), sign);
+        }
+    }
+
     void remove(WorkflowHandle resident) {
         if (open.remove(resident.id, resident)) {
             services.memory().release(resident.bytes());
-            bytes.addAndGet(-resident.size);
+            book(resident, -1);
             if (resident.signal != null) {
                 signals.remove(resident.signal.line(), resident);
             }

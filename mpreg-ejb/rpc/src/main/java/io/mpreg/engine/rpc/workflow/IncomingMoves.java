@@ -3,6 +3,8 @@ package io.mpreg.engine.rpc.workflow;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.engine.rpc.archive.ArchiveBlock;
+import io.mpreg.engine.rpc.archive.EndedWorkflow;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.StoredCall;
@@ -83,6 +85,11 @@ final class IncomingMoves {
             case FACT -> addFact(current(step), step.record());
             case ADOPT -> adopt(current(step), from, lead(step));
             case RELEASE -> results.release(step.requestId()).thenApply(any -> Answer.TAKEN);
+            case ARCHIVE ->
+                    welcome
+                            ? results.adopt(ArchiveBlock.decode(step.record()).shifted(lead(step)))
+                                    .thenApply(IncomingMoves::answer)
+                            : CompletableFuture.completedFuture(Answer.REFUSED);
             case RESULT ->
                     welcome
                             ? addResult(step.record(), lead(step))
@@ -109,7 +116,7 @@ final class IncomingMoves {
             Optional<Long> known =
                     Optional.ofNullable(open.find(id))
                             .map(one -> one.since)
-                            .or(() -> results.find(id).map(ResultIndex.Entry::since));
+                            .or(() -> results.find(id).map(EndedWorkflow::since));
             store.requireOpen();
             return known.map(one -> one == since ? Answer.TAKEN : Answer.REFUSED)
                     .orElse(Answer.CONTINUE);
@@ -237,18 +244,13 @@ final class IncomingMoves {
         Payload stored =
                 lead == 0 ? sent : new FactRecord(id, result.since(), end, result.value()).encode();
         Answer answer = answerFor(id, result.since());
-        if (answer != Answer.CONTINUE || !results.hasRoom(stored.size())) {
-            return CompletableFuture.completedFuture(
-                    answer == Answer.TAKEN ? answer : Answer.REFUSED);
-        }
-        return store.append(stored)
-                .thenApplyAsync(
-                        ref -> {
-                            results.add(id, result.since(), end, ref, stored.size());
-                            results.unpin(id);
-                            return Answer.TAKEN;
-                        },
-                        store::onWorker);
+        return answer == Answer.CONTINUE
+                ? results.adopt(id, result.since(), end, stored).thenApply(IncomingMoves::answer)
+                : CompletableFuture.completedFuture(answer);
+    }
+
+    private static Answer answer(boolean taken) {
+        return taken ? Answer.TAKEN : Answer.REFUSED;
     }
 
     static MpregException interrupted() {

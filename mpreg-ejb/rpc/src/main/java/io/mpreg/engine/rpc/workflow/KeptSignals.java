@@ -39,6 +39,11 @@ final class KeptSignals {
 
     /** The signal that a workflow carries, without its payload. */
     record Carried(Line line, @Nullable String chosenId) {
+        /** Returns the name under which signals share their limit. */
+        String share() {
+            return line.to.name() + " " + line.sender;
+        }
+
         /** Returns the signal of a workflow; null unless it carries one. */
         static @Nullable Carried of(StoredCall call) {
             if (!call.request().kind().equals(Optional.of(WorkflowFunctions.CARRIER))) {
@@ -57,16 +62,11 @@ final class KeptSignals {
 
     private final Map<Line, TreeMap<String, WorkflowHandle>> lines = new HashMap<>();
     private final Map<SignalAddress, Set<Line>> byAddress = new HashMap<>();
-    private int count;
-
-    synchronized int count() {
-        return count;
-    }
 
     synchronized void add(Line line, WorkflowHandle carrier) {
         if (lines.computeIfAbsent(line, any -> new TreeMap<>(AS_SENT)).put(carrier.id, carrier)
                 == null) {
-            count++;
+
             byAddress.computeIfAbsent(line.to, any -> new HashSet<>(2)).add(line);
         }
     }
@@ -74,7 +74,7 @@ final class KeptSignals {
     synchronized void remove(Line line, WorkflowHandle carrier) {
         TreeMap<String, WorkflowHandle> kept = lines.get(line);
         if (kept != null && kept.remove(carrier.id, carrier)) {
-            count--;
+
             if (lines.remove(line, Map.of())) {
                 Objects.requireNonNull(byAddress.get(line.to)).remove(line);
                 byAddress.remove(line.to, Set.of());

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
  * @param attempt the number that the steps of one try share
  * @param sentAt the time by the source's clock
  * @param uncertainUntil the time until which a former owner may have started commands
- * @param record the request, one of its facts or its result; JSON null for the other kinds
+ * @param record the request, one of its facts, its result or a block; JSON null for the other kinds
  */
 public record MoveStep(
         Kind kind,
@@ -32,7 +32,9 @@ public record MoveStep(
         /** The source has removed the request, so the target may forget it in its turn. */
         RELEASE,
         /** The only step for a request that has ended. */
-        RESULT
+        RESULT,
+        /** The only step for a block of the archive. It needs the level 0.5. */
+        ARCHIVE
     }
 
     /** The answers. Their names are part of the protocol. */

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.memory.RecentMap;
+import io.mpreg.engine.rpc.archive.EndedWorkflow;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.run.OpenRequest;
@@ -69,6 +70,8 @@ public final class OutgoingMoves {
     private final BiConsumer<WorkflowHandle, CompletableFuture<?>> gone;
     private final Set<WorkflowHandle> moving = ConcurrentHashMap.newKeySet();
 
+    private final Set<String> movingBlocks = ConcurrentHashMap.newKeySet();
+
     /** The departures of the requests that their targets may have. */
     private final Map<WorkflowHandle, Departure> inDoubt = new ConcurrentHashMap<>();
 
@@ -112,7 +115,8 @@ public final class OutgoingMoves {
     public Optional<String> destination(String id) {
         return Optional.ofNullable(left.get(id))
                 .filter(move -> store.now() - move.at() < REMEMBERED_MS)
-                .map(Fact.Departure::to);
+                .map(Fact.Departure::to)
+                .or(() -> results.archive.destination(id));
     }
 
     /**
@@ -123,6 +127,7 @@ public final class OutgoingMoves {
         WorkflowHandle resident = open.find(id);
         left.remove(id);
         return (resident == null || !(moving.contains(resident) || inDoubt.containsKey(resident)))
+                && !movingBlocks.contains(id)
                 && unreleased.stream().noneMatch(departure -> departure.id.equals(id));
     }
 
@@ -226,6 +231,15 @@ public final class OutgoingMoves {
                                                                                 stores))
                                                         .<CompletableFuture<?>>map(
                                                                 to -> move(result, stores, to))
+                                                        .orElse(DONE)))
+                .thenCompose(
+                        all ->
+                                each(
+                                        results.archive.blockIds(),
+                                        block ->
+                                                targets.get()
+                                                        .<CompletableFuture<?>>map(
+                                                                to -> moveBlock(block, stores, to))
                                                         .orElse(DONE)));
     }
 
@@ -336,7 +350,7 @@ public final class OutgoingMoves {
                 : DONE;
     }
 
-    private CompletableFuture<?> move(ResultIndex.Entry result, Stores stores, String to) {
+    private CompletableFuture<?> move(EndedWorkflow result, Stores stores, String to) {
         Optional<FactRecord> record =
                 results.isPinned(result.id()) ? Optional.empty() : results.read(result);
         return record.isEmpty()
@@ -358,6 +372,26 @@ public final class OutgoingMoves {
                                         results.remove(result);
                                     }
                                 });
+    }
+
+    private CompletableFuture<?> moveBlock(String id, Stores stores, String to) {
+        Optional<Payload> block = results.archive.read(id);
+        if (block.isEmpty() || !movingBlocks.add(id)) {
+            return DONE;
+        }
+        return stores.send(to, new MoveStep(Kind.ARCHIVE, id, 0, store.now(), 0, block.get()))
+                .thenAccept(
+                        answer -> {
+                            if (answer != Answer.TAKEN) {
+                                // This ends the round, which would otherwise send the whole archive
+                                // in vain.
+                                throw MpregException.of(
+                                        ErrorCode.UNAVAILABLE, "the target has no room");
+                            }
+                            results.archive.moved(id, to);
+                            moved.incrementAndGet();
+                        })
+                .whenComplete((done, failure) -> movingBlocks.remove(id));
     }
 
     private CompletableFuture<?> release(Departure departure, Stores stores) {

@@ -3,6 +3,8 @@ package io.mpreg.engine.rpc.workflow;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.rpc.archive.ArchiveBlock;
+import io.mpreg.engine.rpc.archive.EndedWorkflow;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.spi.SavedRequest;
 import java.util.ArrayList;
@@ -37,6 +39,7 @@ record SavedPages(WorkflowStore store, Admission open, ResultIndex results) {
         // A request leaves the open ones only after its result has entered the index.
         open.all().forEach(resident -> offer.accept(resident.id));
         results.all().forEach(result -> offer.accept(result.id()));
+        results.archive.blockIds().forEach(offer);
         List<SavedRequest> saved = new ArrayList<>();
         Optional<String> last = Optional.empty();
         int hidden = 0;
@@ -62,6 +65,17 @@ record SavedPages(WorkflowStore store, Admission open, ResultIndex results) {
     }
 
     private Optional<SavedRequest> read(String id, Permissions reader) throws Hidden {
+        Payload block = results.archive.read(id).orElse(null);
+        if (block != null) {
+            if (!reader.isUnrestricted()
+                    && !ArchiveBlock.decode(block).items().stream()
+                            .map(item -> item.workflow().origin())
+                            .distinct()
+                            .allMatch(origin -> origin.isSeenBy(reader))) {
+                throw new Hidden();
+            }
+            return Optional.of(new SavedRequest(id, true, List.of(SavedRequest.Part.of(block))));
+        }
         for (WorkflowHandle resident = open.findOwn(id);
                 resident != null && resident.storing == null && !resident.moved;
                 resident = open.findOwn(id)) {
@@ -87,7 +101,7 @@ record SavedPages(WorkflowStore store, Admission open, ResultIndex results) {
                 }
             }
         }
-        Optional<ResultIndex.Entry> result = results.find(id);
+        Optional<EndedWorkflow> result = results.find(id);
         if (result.filter(entry -> !entry.origin().isSeenBy(reader)).isPresent()) {
             throw new Hidden();
         }

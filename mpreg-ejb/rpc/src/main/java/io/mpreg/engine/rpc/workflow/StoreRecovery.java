@@ -6,6 +6,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.engine.rpc.archive.ArchiveBlock;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.ResultComposer;
@@ -67,6 +68,8 @@ final class StoreRecovery {
             Payload record = store.records.read(ref).payload();
             if (FactRecord.isFact(record)) {
                 add(FactRecord.decode(record), ref, record.size());
+            } else if (ArchiveBlock.isBlock(record)) {
+                results.archive.add(ArchiveBlock.decode(record), ref, record.size());
             } else {
                 add(record, ref);
             }
@@ -188,6 +191,7 @@ final class StoreRecovery {
                         Optional.empty(),
                         steps,
                         Optional.empty(),
+                        false,
                         Optional.empty());
         Payload whole = new FactRecord(id, since, end, released.payload()).encode();
         Payload record =

@@ -32,6 +32,8 @@ public final class WorkflowCounts {
 
     final WorkflowLog log;
     final LongAdder droppedResults = new LongAdder();
+    private final LongAdder droppedIds = new LongAdder();
+    private final RateLimit dropWarnings;
     final LongAdder failedCompensations = new LongAdder();
     final Set<Store> stores = ConcurrentHashMap.newKeySet();
 
@@ -53,6 +55,7 @@ public final class WorkflowCounts {
     public WorkflowCounts(Clock clock) {
         log = new WorkflowLog(clock);
         warnings = new RateLimit(Duration.ofMillis(100), clock::nanos);
+        dropWarnings = new RateLimit(Duration.ofHours(1), clock::nanos);
     }
 
     @SuppressWarnings("EnumOrdinal") // an index that is not stored
@@ -87,6 +90,16 @@ public final class WorkflowCounts {
         stores.forEach(store -> store.announceStop.run());
     }
 
+    void idsDropped(String share, int count) {
+        droppedIds.add(count);
+        if (dropWarnings.allows()) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "the ended workflows ''{0}'' fill their room, so their oldest ids can run again; raise mpreg.node.memory or the room on the disk, or shorten mpreg.rpc.durable-result-time",
+                    LogText.of(share));
+        }
+    }
+
     /** Returns the number of results that have made room for newer ones. */
     public long droppedResults() {
         return droppedResults.sum();
@@ -112,5 +125,6 @@ public final class WorkflowCounts {
         out.value(Metric.RPC_WORKFLOWS_STUCK, stuck.size());
         out.value(Metric.RPC_COMPENSATION_FAILURES, failedCompensations.sum());
         out.value(Metric.RPC_RESULTS_DROPPED, droppedResults.sum());
+        out.value(Metric.RPC_IDS_DROPPED, droppedIds.sum());
     }
 }

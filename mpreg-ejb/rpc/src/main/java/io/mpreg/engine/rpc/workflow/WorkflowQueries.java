@@ -1,8 +1,11 @@
 package io.mpreg.engine.rpc.workflow;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowInfo;
@@ -12,6 +15,7 @@ import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.rpc.archive.EndedWorkflow;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.Previews;
@@ -21,9 +25,11 @@ import io.mpreg.engine.rpc.history.WorkflowCursor;
 import io.mpreg.engine.rpc.history.WorkflowListing;
 import io.mpreg.wire.rpc.EncodedDecision;
 import io.mpreg.wire.rpc.WorkflowForms;
+import io.mpreg.wire.text.LogText;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +41,11 @@ import java.util.function.Consumer;
  * <p><b>Threads.</b> Thread-safe. Methods without a future may read storage.
  */
 public final class WorkflowQueries {
+
+    private static final String DROPPED =
+            "its result has made room for newer ones (mpreg.rpc.durable-results, "
+                    + EditionOption.KEEP_RESULTS.key()
+                    + ")";
 
     private final WorkflowStore store;
     private final Admission open;
@@ -64,10 +75,14 @@ public final class WorkflowQueries {
     }
 
     private Optional<FactRecord> end(String id, Permissions reader) {
-        Optional<ResultIndex.Entry> entry = results.find(id);
+        return ended(id, reader).flatMap(results::read);
+    }
+
+    private Optional<EndedWorkflow> ended(String id, Permissions reader) {
+        Optional<EndedWorkflow> entry = results.find(id);
         store.requireOpen();
         entry.ifPresent(found -> found.origin().authorizeReading(id, reader));
-        return entry.flatMap(results::read);
+        return entry;
     }
 
     /** Yields the result of a request that the caller has submitted, when it has ended. */
@@ -76,14 +91,26 @@ public final class WorkflowQueries {
         CompletableFuture<Payload> awaited = resident == null ? null : resident.awaitResult();
         if (awaited == null || store.isClosed()) {
             return CompletableFuture.supplyAsync(
-                    () ->
-                            result(id, caller)
-                                    .orElseThrow(
-                                            () -> MpregRequestException.notFound("request", id)),
-                    store::onWorker);
+                    () -> result(id, caller).orElseThrow(() -> withoutResult(id)), store::onWorker);
         }
         return awaited.thenApplyAsync(
                 json -> ResultComposer.decode(json, caller.codec()), store::onWorker);
+    }
+
+    private MpregException withoutResult(String id) {
+        return results.find(id)
+                .map(
+                        ended ->
+                                MpregException.of(
+                                        ErrorCode.NOT_FOUND,
+                                        "workflow '"
+                                                + LogText.of(id)
+                                                + "' has ended as "
+                                                + ended.state()
+                                                + ", and "
+                                                + DROPPED,
+                                        Map.of("requestId", id)))
+                .orElseGet(() -> MpregRequestException.notFound("request", id));
     }
 
     /** Returns the latest failure of a request whose result is awaited; empty if there is none. */
@@ -109,7 +136,7 @@ public final class WorkflowQueries {
         boolean payloads =
                 Optional.ofNullable(resident)
                         .map(one -> one.origin)
-                        .or(() -> results.find(id).map(ResultIndex.Entry::origin))
+                        .or(() -> results.find(id).map(EndedWorkflow::origin))
                         .filter(origin -> origin.showsPayloadsTo(reader))
                         .isPresent();
         return ofOpen.thenApply(known -> known.or(() -> statusOfEnded(id, reader)))
@@ -149,17 +176,12 @@ public final class WorkflowQueries {
 
     /** Returns whether a workflow that has ended took a signal, and refuses any other for it. */
     boolean hasEndedWith(SentSignal signal, Permissions by) {
-        if (!(end(signal.requestId(), by).map(FactRecord::fact).orElse(null)
-                instanceof Fact.End end)) {
+        EndedWorkflow ended = ended(signal.requestId(), by).orElse(null);
+        if (ended == null) {
             return false;
         }
-        if (end.steps().stream()
-                .flatMap(step -> step.waits().stream())
-                .noneMatch(
-                        wait ->
-                                wait.name().equals(signal.name())
-                                        && wait.messageId().equals(Optional.of(signal.key())))) {
-            throw signal.conflict("it has ended as " + end.state());
+        if (!ended.signals().contains(EndedWorkflow.signal(signal.name(), signal.key()))) {
+            throw signal.conflict("it has ended as " + ended.state());
         }
         return true;
     }
@@ -188,8 +210,9 @@ public final class WorkflowQueries {
     }
 
     private Optional<WorkflowReport> statusOfEnded(String id, Permissions reader) {
-        Optional<WorkflowInfo> info = results.find(id).map(this::info);
-        FactRecord record = end(id, reader).orElse(null);
+        Optional<EndedWorkflow> ended = ended(id, reader);
+        Optional<WorkflowInfo> info = ended.map(this::info);
+        FactRecord record = ended.flatMap(results::read).orElse(null);
         if (record != null && record.fact() instanceof Fact.End end) {
             RpcResult result = ResultComposer.decode(record.value(), store.services.own().codec());
             List<WorkflowStatus.Step> steps =
@@ -220,17 +243,25 @@ public final class WorkflowQueries {
                                                     "mend the target of onEnd, or cancel the workflow to give up the message"),
                                     List.of()));
         }
-        return Optional.empty();
+        return ended.filter(any -> results.find(id).isPresent())
+                .map(
+                        one ->
+                                new WorkflowReport(
+                                        new WorkflowStatus(info(one), "", DROPPED, List.of()),
+                                        one.cause(),
+                                        List.of(),
+                                        List.of(),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        List.of()));
     }
 
-    /**
-     * Returns the summary of a request without reading storage; empty if the request is unknown.
-     */
+    /** Returns the summary of a request; empty if the request is unknown. */
     public Optional<WorkflowInfo> info(String id, Permissions reader) {
         WorkflowHandle resident = open.findOwn(id);
-        Optional<ResultIndex.Entry> result = results.find(id);
+        Optional<EndedWorkflow> result = results.find(id);
         store.requireOpen();
-        result.map(ResultIndex.Entry::origin)
+        result.map(EndedWorkflow::origin)
                 .or(() -> Optional.ofNullable(resident).map(known -> known.origin))
                 .ifPresent(origin -> origin.authorizeReading(id, reader));
         return result.map(this::info).or(() -> Optional.ofNullable(resident).map(this::info));
@@ -249,7 +280,7 @@ public final class WorkflowQueries {
                 resident.origin.givenKind());
     }
 
-    private WorkflowInfo info(ResultIndex.Entry result) {
+    private WorkflowInfo info(EndedWorkflow result) {
         return new WorkflowInfo(
                 result.id(),
                 result.state(),
@@ -272,13 +303,13 @@ public final class WorkflowQueries {
         WorkflowListing listing = new WorkflowListing(search, reader);
         List<WorkflowHandle> residents = open.all().stream().filter(one -> !one.offered).toList();
         Set<String> ended = new HashSet<>();
-        for (ResultIndex.Entry result : results.all()) {
+        for (EndedWorkflow result : results.all()) {
             ended.add(result.id());
             listing.add(
                     new WorkflowCursor(result.since(), result.id()),
                     result.origin(),
                     result.state(),
-                    result.cause(),
+                    result.cause().orElse(null),
                     isStuck(result.id()),
                     () -> info(result));
         }

@@ -8,6 +8,8 @@ import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
+import io.mpreg.engine.rpc.archive.EndedWorkflow;
+import io.mpreg.engine.rpc.archive.ResultArchive;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.StoredCall;
@@ -80,7 +82,7 @@ public final class Workflows {
             LongSupplier clock) {
         this.services = services;
         store = new WorkflowStore(services, records, clock);
-        results = new ResultIndex(store);
+        results = new ResultIndex(store, this::isOpen);
         open = new Admission(store, results);
         watches = new Watches(topics, services, clock, store::onWorker);
         endings = new Endings(store, results, watches, this::gone);
@@ -89,6 +91,14 @@ public final class Workflows {
         outgoing = new OutgoingMoves(open, results, activations, this::gone);
         incoming = new IncomingMoves(open, results, activations, submissions, this::refuse);
         served = new WorkflowCounts.Store(open.all(), this::announceStop);
+    }
+
+    private boolean isOpen(String id) {
+        return open.find(id) != null;
+    }
+
+    public ResultArchive archive() {
+        return results.archive;
     }
 
     public OutgoingMoves outgoing() {
@@ -101,7 +111,10 @@ public final class Workflows {
      * @param welcome false if this store only tells what it has already
      */
     public CompletableFuture<MoveStep.Answer> take(MoveStep step, String from, boolean welcome) {
-        boolean begins = step.kind() == MoveStep.Kind.OFFER || step.kind() == MoveStep.Kind.RESULT;
+        boolean begins =
+                step.kind() == MoveStep.Kind.OFFER
+                        || step.kind() == MoveStep.Kind.RESULT
+                        || step.kind() == MoveStep.Kind.ARCHIVE;
         if (begins && !outgoing.mayReturn(step.requestId())) {
             throw IncomingMoves.interrupted();
         }
@@ -228,6 +241,7 @@ public final class Workflows {
             if (outgoing.destination(call.requestId()).isPresent()) {
                 return CompletableFuture.failedFuture(OpenRequests.stopping());
             }
+            open.checkResult(call);
             open.admit(resident, waiting.stream().mapToLong(Watch::bytes).sum(), by.limits());
         }
         CompletableFuture<Void> watching = watches.begin(resident, waiting);
@@ -264,7 +278,7 @@ public final class Workflows {
     public Optional<CompletableFuture<Void>> first(String id, String digest, Permissions by) {
         // A request leaves the open ones only after its result has entered the index.
         WorkflowHandle resident = open.find(id);
-        Optional<ResultIndex.Entry> result = results.find(id);
+        Optional<EndedWorkflow> result = results.find(id);
         store.requireOpen();
         if (resident == null && result.isEmpty()) {
             return Optional.empty();
@@ -288,7 +302,7 @@ public final class Workflows {
     /** Fails as {@link #submit} would fail now. */
     public void check(StoredCall call, Permissions by) {
         if (first(call.requestId(), call.digest(), by).isEmpty()) {
-            open.check(call.payload().size());
+            open.check(call);
         }
     }
 
