@@ -14,9 +14,11 @@ import io.mpreg.api.spi.ApplicationDeclarer;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.registry.RegistrySteps;
+import io.mpreg.wire.rpc.FunctionSignature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -201,5 +203,26 @@ class ApplicationVersionsTest {
 
         assertThat(dropped).containsExactly("report");
         assertThat(lab.node("a").declarations().sources()).isEmpty();
+    }
+
+    private Map<String, List<FunctionSignature>> declare(
+            String archive, String edition, String... definitions) {
+        ((ApplicationDeclarer) deploy("a", archive, edition).schedules())
+                .declare(Edition.of(edition).application(archive), List.of(), List.of(definitions));
+        return lab.node("a").declarations().functions();
+    }
+
+    @Test
+    void aSuccessorHasRemovedAFunctionOnlyIfItListsItsOwn() {
+        lab.form("a");
+        declare(
+                "shop-1.0",
+                "0.4",
+                FunctionSignature.entry(
+                        List.of(new FunctionSignature("pay", "1", List.of(), false))));
+
+        assertThat(declare("shop-1.1", "0.5", FunctionSignature.entry(List.of())))
+                .isEqualTo(Map.of("pay", List.of()));
+        assertThat(declare("shop", "0.4")).isEmpty();
     }
 }

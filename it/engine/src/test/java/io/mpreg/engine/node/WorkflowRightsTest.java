@@ -10,17 +10,20 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.ApplicationDeclarer;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.engine.access.AccessRules;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.registry.RegistrySteps;
+import io.mpreg.wire.rpc.FunctionSignature;
 import io.mpreg.wire.rpc.TriggeredCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,5 +122,19 @@ class WorkflowRightsTest {
 
         assertThatThrownBy(() -> lab.await(bob().rpc().submitAsync(request)))
                 .hasMessageContaining("reserved");
+    }
+
+    @Test
+    void aUserDeclaresOnlyTheFunctionsThatItMayProvide() {
+        change((rules, ada) -> rules.put(ada, "pay", "deny register on payroll.# to user:bob"));
+        List<FunctionSignature> both =
+                Stream.of("payroll.pay", "shop.bill")
+                        .map(name -> new FunctionSignature(name, "1", List.of(), false))
+                        .toList();
+
+        ((ApplicationDeclarer) bob().schedules())
+                .declare("shop", List.of(), List.of(FunctionSignature.entry(both)));
+
+        assertThat(lab.node("a").declarations().functions()).containsOnlyKeys("shop.bill");
     }
 }
