@@ -36,8 +36,7 @@ public class Checkout {
 
         Flow flow = mpreg.workflows().define("checkout", order.id());
         flow.run(steps::reserve, order).undo(steps::release, order);
-        Step<Payment> payment =
-                flow.call(steps::charge, order, form.card()).retry(Retry.attempts(5));
+        Step<Payment> payment = flow.call(steps::charge, order, form.card());
         payment.undo(steps::refund, Input.of(order), payment.field(Payment::id));
         flow.await(PAID, Duration.ofDays(3)).when(payment.field(Payment::pending), true);
         flow.run(steps::ship, order, form.address())

@@ -11,8 +11,8 @@ import jakarta.transaction.Transactional;
  * The functions of the {@link Checkout}. They stand for a warehouse, a bank and a carrier, which
  * could as well be other applications on other nodes.
  *
- * <p>After a crash a step can be called again. So each one books under its idempotency key, which
- * is the same for all calls of a step.
+ * <p>With the outbox, each takes effect once in the database. A real bank or carrier could be
+ * called twice, and would get the idempotency key, which is the same for all tries of a step.
  */
 @ApplicationScoped
 @Transactional
