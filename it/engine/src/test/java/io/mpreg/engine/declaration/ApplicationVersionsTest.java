@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -219,7 +220,9 @@ class ApplicationVersionsTest {
                 "shop-1.0",
                 "0.4",
                 FunctionSignature.entry(
-                        List.of(new FunctionSignature("pay", "1", List.of(), false))));
+                        List.of(
+                                new FunctionSignature(
+                                        "pay", "1", List.of(), false, Optional.empty()))));
 
         assertThat(declare("shop-1.1", "0.5", FunctionSignature.entry(List.of())))
                 .isEqualTo(Map.of("pay", List.of()));

@@ -140,6 +140,6 @@ class ReleasedRequestsTest {
 
         assertThat(ask(() -> rpc.submit(same))).isEqualTo("own-finished");
         assertThatThrownBy(() -> nodes.call(() -> rpc.submit(same.requestId("own-waiting"))))
-                .hasMessageContaining("another request");
+                .hasMessageContaining("another workflow");
     }
 }

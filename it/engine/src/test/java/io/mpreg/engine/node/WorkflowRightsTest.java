@@ -21,6 +21,7 @@ import io.mpreg.wire.rpc.TriggeredCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -129,7 +130,10 @@ class WorkflowRightsTest {
         change((rules, ada) -> rules.put(ada, "pay", "deny register on payroll.# to user:bob"));
         List<FunctionSignature> both =
                 Stream.of("payroll.pay", "shop.bill")
-                        .map(name -> new FunctionSignature(name, "1", List.of(), false))
+                        .map(
+                                name ->
+                                        new FunctionSignature(
+                                                name, "1", List.of(), false, Optional.empty()))
                         .toList();
 
         ((ApplicationDeclarer) bob().schedules())

@@ -92,7 +92,7 @@ class RemoteRequestsTest extends ClusterFixture {
         var second = begin("b", request);
         assertThat(nodes.await(rpc("b").submitAsync(request))).isEqualTo("pay");
         assertThatThrownBy(() -> nodes.await(rpc("b").submitAsync(request(2).requestId("pay"))))
-                .hasMessageContaining("another request");
+                .hasMessageContaining("another workflow");
         assertThatThrownBy(() -> nodes.await(begin("b", request.timeout(Duration.ofSeconds(1)))))
                 .hasMessageContaining("node 'a' has it; it continues");
         held.get(0).result().complete("paid");

@@ -107,7 +107,7 @@ class ReplicatedCallsTest {
                                         on(survivor)
                                                 .submitAsync(
                                                         request("other").requestId("waiting"))))
-                .hasMessageContaining("another request");
+                .hasMessageContaining("another workflow");
         assertThat(on(survivor).cancel("cancelled")).isTrue();
         provide(survivor);
         nodes.advance(Duration.ofSeconds(10));

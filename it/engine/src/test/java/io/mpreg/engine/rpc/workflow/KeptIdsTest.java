@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
@@ -206,6 +207,21 @@ class KeptIdsTest extends ClusterFixture {
         submit("c", "order", CHARGE);
 
         assertThat(steps("order")).containsExactly("17");
+    }
+
+    @Test
+    void theCallsOfARemovedFunctionTakeNoRoomFromWorkflows() {
+        alone("mpreg.rpc.durable-calls", "2");
+        lab.application("c")
+                .rpc()
+                .register(FunctionSpec.named("bill").topics("due"), call -> 1)
+                .close();
+        assertThatThrownBy(() -> IntStream.range(0, 3).forEach(n -> lab.publish("c", "due", n)))
+                .hasMessageContaining("MPREG-1429");
+
+        order("c");
+
+        assertRunsOnce();
     }
 
     @Test
