@@ -20,6 +20,8 @@ import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.junit.CacheMode;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.mpreg.engine.cluster.spi.CheckReturnValue;
 import io.mpreg.engine.cluster.spi.OutboxFrame;
 import io.mpreg.engine.cluster.spi.SendResult;
@@ -40,6 +42,8 @@ import java.util.Set;
         cacheMode = CacheMode.PER_CLASS)
 @ArchTag("slow")
 class ArchitectureTest {
+
+    private static final String WORKFLOW = "io.mpreg.engine.rpc.workflow";
 
     @ArchTest static final ArchTests subpackages = ArchTests.in(SubpackageRules.class);
 
@@ -129,6 +133,35 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule subpackagesFormNoCycle =
             slices().matching("io.mpreg.engine.(**)").should().beFreeOfCycles();
+
+    /**
+     * A handle and its watches point at each other, because a map between them would cost each
+     * waiting workflow more heap.
+     */
+    @ArchTest
+    static final ArchRule theFilesOfWorkflowsFormNoCycle =
+            slices().assignedFrom(filesOf(WORKFLOW))
+                    .should()
+                    .beFreeOfCycles()
+                    .ignoreDependency(WORKFLOW + ".WorkflowHandle", WORKFLOW + ".Watch")
+                    .ignoreDependency(WORKFLOW + ".WorkflowHandle", "[L" + WORKFLOW + ".Watch;");
+
+    private static SliceAssignment filesOf(String packageName) {
+        return new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                return type.getPackageName().equals(packageName)
+                        ? SliceIdentifier.of(
+                                type.getBaseComponentType().getName().split("\\$", 2)[0])
+                        : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "the files of " + packageName;
+            }
+        };
+    }
 
     @ArchTest
     static final ArchRule topicsSeeNoSibling =

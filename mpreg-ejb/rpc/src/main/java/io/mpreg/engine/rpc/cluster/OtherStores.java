@@ -10,7 +10,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.durable.CallDraft;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.durable.Successors;
-import io.mpreg.engine.rpc.workflow.MoveStep;
+import io.mpreg.engine.rpc.peer.MoveStep;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.ResultForm;
 import java.util.Map;

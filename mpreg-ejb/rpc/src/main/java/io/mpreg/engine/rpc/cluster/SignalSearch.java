@@ -4,7 +4,7 @@ import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.rpc.workflow.SignalAddress;
+import io.mpreg.engine.rpc.peer.SignalAddress;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

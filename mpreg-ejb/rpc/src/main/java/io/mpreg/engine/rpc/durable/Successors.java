@@ -2,7 +2,7 @@ package io.mpreg.engine.rpc.durable;
 
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.rpc.workflow.MoveStep;
+import io.mpreg.engine.rpc.peer.MoveStep;
 import java.util.concurrent.CompletableFuture;
 
 /** The stores that take over the requests of a node's own, and the callers that wait for them. */

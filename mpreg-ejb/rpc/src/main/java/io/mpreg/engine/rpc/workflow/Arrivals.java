@@ -11,6 +11,7 @@ import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.SignalShape;
 import io.mpreg.engine.rpc.history.Waits;
+import io.mpreg.engine.rpc.peer.SentSignal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -8,6 +8,8 @@ import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
+import io.mpreg.engine.rpc.peer.SentSignal;
+import io.mpreg.engine.rpc.peer.WorkflowPeers;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;

@@ -7,6 +7,7 @@ import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.StepState;
 import io.mpreg.engine.rpc.history.StoredCall;
+import io.mpreg.engine.rpc.peer.WorkflowPeers;
 import io.mpreg.engine.rpc.provider.LateValues;
 import io.mpreg.engine.rpc.provider.StepQuery;
 import io.mpreg.engine.rpc.run.OpenRequest;

@@ -1,14 +1,9 @@
 package io.mpreg.engine.rpc.workflow;
 
-import io.mpreg.api.rpc.Command;
-import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.rpc.history.StoredCall;
-import io.mpreg.wire.Fields;
-import io.mpreg.wire.json.Json;
-import io.mpreg.wire.json.RawJson;
-import io.mpreg.wire.rpc.CallWriter;
-import io.mpreg.wire.rpc.NewerFields;
+import io.mpreg.engine.rpc.peer.SentSignal;
+import io.mpreg.engine.rpc.peer.SignalAddress;
+import io.mpreg.engine.rpc.workflow.CarriedSignal.Line;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,32 +29,6 @@ final class KeptSignals {
             Comparator.<String, String>comparing(id -> id.substring(id.indexOf('-') + 1))
                     .thenComparing(Comparator.naturalOrder());
 
-    /** The signals of one sender and name for one workflow. */
-    record Line(String sender, SignalAddress to) {}
-
-    /** The signal that a workflow carries, without its payload. */
-    record Carried(Line line, @Nullable String chosenId) {
-        /** Returns the name under which signals share their limit. */
-        String share() {
-            return line.to.name() + " " + line.sender;
-        }
-
-        /** Returns the signal of a workflow; null unless it carries one. */
-        static @Nullable Carried of(StoredCall call) {
-            if (!call.request().kind().equals(Optional.of(WorkflowFunctions.CARRIER))) {
-                return null;
-            }
-            Command step = call.request().commands().get(0);
-            String workflow = text(step, 0);
-            String name = text(step, 1);
-            return workflow == null || name == null || mayLinger(call, step)
-                    ? null
-                    : new Carried(
-                            new Line(call.caller().owner(), new SignalAddress(workflow, name)),
-                            text(step, WorkflowFunctions.SIGNAL_ID));
-        }
-    }
-
     private final Map<Line, TreeMap<String, WorkflowHandle>> lines = new HashMap<>();
     private final Map<SignalAddress, Set<Line>> byAddress = new HashMap<>();
 
@@ -67,7 +36,7 @@ final class KeptSignals {
         if (lines.computeIfAbsent(line, any -> new TreeMap<>(AS_SENT)).put(carrier.id, carrier)
                 == null) {
 
-            byAddress.computeIfAbsent(line.to, any -> new HashSet<>(2)).add(line);
+            byAddress.computeIfAbsent(line.to(), any -> new HashSet<>(2)).add(line);
         }
     }
 
@@ -76,8 +45,8 @@ final class KeptSignals {
         if (kept != null && kept.remove(carrier.id, carrier)) {
 
             if (lines.remove(line, Map.of())) {
-                Objects.requireNonNull(byAddress.get(line.to)).remove(line);
-                byAddress.remove(line.to, Set.of());
+                Objects.requireNonNull(byAddress.get(line.to())).remove(line);
+                byAddress.remove(line.to(), Set.of());
             }
         }
     }
@@ -102,36 +71,12 @@ final class KeptSignals {
     }
 
     /** Returns the carrier of the signal that a new one repeats. */
-    synchronized Optional<WorkflowHandle> original(@Nullable Carried signal) {
-        return signal == null || signal.chosenId == null
+    synchronized Optional<WorkflowHandle> original(@Nullable CarriedSignal signal) {
+        return signal == null || signal.chosenId() == null
                 ? Optional.empty()
-                : Stream.ofNullable(lines.get(signal.line))
+                : Stream.ofNullable(lines.get(signal.line()))
                         .flatMap(kept -> kept.values().stream())
                         .filter(carrier -> signal.equals(carrier.signal) && !carrier.offered)
                         .findFirst();
-    }
-
-    /* Anybody can name this kind. A workflow that waits for anything but its delivery must not hold up the time-outs of others. */
-    private static boolean mayLinger(StoredCall call, Command step) {
-        List<Fields> steps =
-                Fields.of(Json.message(call.payload().bytes(), CallWriter.ARGUMENTS))
-                        .objects("commands");
-        return steps.size() > 1
-                || !step.function().equals(WorkflowFunctions.SIGNAL)
-                || call.request().onEnd().isPresent()
-                || call.moment().isPresent()
-                || NewerFields.waits(steps.get(0), true)
-                || !step.delay().isZero()
-                || step.notBefore().isPresent()
-                || step.retry().isPresent()
-                || step.compensation().isPresent();
-    }
-
-    private static @Nullable String text(Command step, int argument) {
-        return argument < step.args().size()
-                        && step.args().get(argument) instanceof RawJson value
-                        && Json.parse(value.utf8()) instanceof String text
-                ? text
-                : null;
     }
 }

@@ -1,6 +1,8 @@
 package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.rpc.peer.SignalAddress;
+import io.mpreg.engine.rpc.peer.WorkflowPeers;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
 import java.util.Arrays;

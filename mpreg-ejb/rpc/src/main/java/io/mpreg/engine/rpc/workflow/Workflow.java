@@ -21,6 +21,7 @@ import io.mpreg.engine.rpc.history.StepState;
 import io.mpreg.engine.rpc.history.Verdicts;
 import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.history.WorkflowView;
+import io.mpreg.engine.rpc.peer.SentSignal;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.wire.rpc.TriggeredCalls;
 import java.util.List;

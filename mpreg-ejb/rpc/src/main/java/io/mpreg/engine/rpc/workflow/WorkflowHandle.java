@@ -39,7 +39,7 @@ final class WorkflowHandle {
     final Priority priority;
 
     /** The signal that it carries; null for any other request. */
-    final KeptSignals.@Nullable Carried signal;
+    final @Nullable CarriedSignal signal;
 
     /** Whether a function has triggered it, by publishing a message. */
     final boolean chained;
@@ -127,7 +127,7 @@ final class WorkflowHandle {
         this.since = call.since();
         this.digest = shortDigest(call.digest());
         this.origin = origin;
-        this.signal = KeptSignals.Carried.of(call);
+        this.signal = CarriedSignal.of(call);
         this.priority = call.request().priority();
         this.chained = TriggeredCalls.continuesChain(call.request());
         this.size = call.payload().size();

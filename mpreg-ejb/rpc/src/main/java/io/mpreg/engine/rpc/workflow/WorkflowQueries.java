@@ -23,6 +23,7 @@ import io.mpreg.engine.rpc.history.ResultComposer;
 import io.mpreg.engine.rpc.history.StepEnd;
 import io.mpreg.engine.rpc.history.WorkflowCursor;
 import io.mpreg.engine.rpc.history.WorkflowListing;
+import io.mpreg.engine.rpc.peer.SentSignal;
 import io.mpreg.wire.rpc.EncodedDecision;
 import io.mpreg.wire.rpc.WorkflowForms;
 import io.mpreg.wire.text.LogText;

@@ -6,6 +6,8 @@ import io.mpreg.engine.queue.spi.LongRetries;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.fit.WorkflowFit;
 import io.mpreg.engine.rpc.history.ResultPublication;
+import io.mpreg.engine.rpc.peer.ClusterLevel;
+import io.mpreg.engine.rpc.peer.WorkflowPeers;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.rpc.spi.RpcHost;

@@ -14,6 +14,9 @@ import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.history.Verdicts;
+import io.mpreg.engine.rpc.peer.MoveStep;
+import io.mpreg.engine.rpc.peer.SentSignal;
+import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
@@ -181,7 +184,7 @@ public final class Workflows {
         open.remove(ended);
         activations.calls.leave(ended);
         if (ended.signal != null) {
-            KeptSignals.Line line = ended.signal.line();
+            CarriedSignal.Line line = ended.signal.line();
             open.signals
                     .first(line)
                     .ifPresentOrElse(

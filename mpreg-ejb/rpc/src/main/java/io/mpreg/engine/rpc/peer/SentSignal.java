@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.peer;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
@@ -19,12 +19,12 @@ import java.util.Optional;
 public record SentSignal(
         String id, String requestId, String name, Payload payload, Optional<String> chosenId) {
     /** Returns the id that tells a repetition from a second signal of its name. */
-    String key() {
+    public String key() {
         return chosenId.orElse(id);
     }
 
     /** Returns the refusal of a signal that its workflow will never take. */
-    MpregException conflict(String reason) {
+    public MpregException conflict(String reason) {
         return MpregException.of(
                 ErrorCode.CONFLICT,
                 "workflow '"

@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.peer;
 
 import io.mpreg.engine.cluster.ReleaseGate;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;

@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.peer;
 
 import io.mpreg.api.Payload;
 import io.mpreg.wire.bin.BinaryReader;

@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.peer;
 
 /** The workflow for which a signal is meant, and the signal's name. */
 public record SignalAddress(String workflow, String name) {

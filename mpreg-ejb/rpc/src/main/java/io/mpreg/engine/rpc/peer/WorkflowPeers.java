@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.peer;
 
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.ClientContext;
@@ -48,9 +48,6 @@ public interface WorkflowPeers {
     /** Yields the state of a workflow, whose end is then announced; empty if it is unknown. */
     CompletableFuture<Optional<WorkflowState>> watch(String requestId, ClientContext by);
 
-    /**
-     * Tells the {@link Expectations} of all nodes that a workflow has begun or ended. It may get
-     * lost.
-     */
+    /** Tells all nodes that a workflow has begun or ended. It may get lost. */
     void announce(String requestId);
 }
