@@ -326,8 +326,7 @@ public final class RpcEngine implements AutoCloseable {
     public void checkDeployments(Declarations declarations) {
         fit.follow(
                 declarations,
-                new Scheduler(host.platform().workers(), host.platform(), requests::isClosed)
-                        ::execute);
+                new Scheduler(host.platform().workers(), host.platform(), requests::isClosed));
     }
 
     /** Reports the steps of open workflows that those functions do not fit. */
