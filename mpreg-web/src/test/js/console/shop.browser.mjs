@@ -69,7 +69,7 @@ for (const [name, address, expected] of [
   ["call", "calls/checkout-1", "running · 40 %"],
   ["workflows", "workflows", "eu/order-17"],
   ["workflow", "workflows/eu%2Forder-17", "waits for payments.17"],
-  ["large-workflow", "workflows/import", /7 of 1\s000 steps/],
+  ["large-workflow", "workflows/import", /7 of 1\s000 commands/],
   ["cache", "cache", "orders"],
   ["region", "cache/orders", /reads a second.*Without a majority/s],
   ["entry", "cache/orders?key=order%2F1", "cached on web1"],

@@ -32,7 +32,7 @@ function edge(from, to) {
  * Draws commands, each with `name`, `level`, `dependsOn`, `done`, and the `status`, `faint` and `lines` of its box.
  * With a `focus` among them, only a part of a large graph is drawn, which prefers the `notable` commands.
  */
-export function CommandGraph({ commands, focus, onSelect, label = "Commands", noun = "command" }) {
+export function CommandGraph({ commands, focus, onSelect, label = "Commands" }) {
   const shown = focus && isLarge(commands) ? around(focus, commands) : commands;
   const boxes = new Map();
   const pitch = Math.max(...shown.map(({ lines }) => BOX.height(lines))) + 18;
@@ -45,5 +45,5 @@ export function CommandGraph({ commands, focus, onSelect, label = "Commands", no
     to.dependsOn.filter((name) => boxes.has(name)).map((name) => edge(boxes.get(name), to)),
   );
   return html`<${Graph} label=${`${label} and their dependencies`} boxes=${[...boxes.values()]} edges=${edges} selected=${focus?.name} onSelect=${onSelect} />
-    ${shown.length < commands.length && html`<p class="note">${number(shown.length)} of ${count(commands.length, noun)}, around ${focus.name}. Choose another one to move there.</p>`}`;
+    ${shown.length < commands.length && html`<p class="note">${number(shown.length)} of ${count(commands.length, "command")}, around ${focus.name}. Choose another one to move there.</p>`}`;
 }

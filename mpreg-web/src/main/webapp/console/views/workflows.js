@@ -254,7 +254,7 @@ export function Workflow({ name, query }) {
         <span class="note">${workflow.kind && `${workflow.kind} · `}${workflow.owner && `${workflow.owner} `}on ${workflow.node} · ${time(workflow.submittedAt)} · ${age(workflow)}</span>
       </p>
       <${OpenWaits} workflow=${workflow} />
-      <${CommandGraph} label="Steps" noun="step" commands=${commands} focus=${focus} onSelect=${select} />
+      <${CommandGraph} label="Steps" commands=${commands} focus=${focus} onSelect=${select} />
       <${Steps} workflow=${workflow} focus=${focus?.name} chosen=${query.step} select=${select} />
       ${focus && html`<${StepDetails} step=${focus} />`}`;
   };

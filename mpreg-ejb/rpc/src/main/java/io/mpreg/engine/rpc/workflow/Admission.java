@@ -115,7 +115,7 @@ final class Admission {
                     maxSignals);
         }
         if (!services.memory().reserve(resident.bytes() + extra)) {
-            throw services.host().memory().refusal("request '" + resident.id + "'");
+            throw services.host().memory().refusal("workflow '" + resident.id + "'");
         }
         services.memory().release(resident.bytes() + extra);
         if (limits.apply() && !resident.chained) {
