@@ -5,6 +5,7 @@ import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.rpc.peer.SignalAddress;
+import io.mpreg.engine.rpc.peer.WorkflowPeers;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

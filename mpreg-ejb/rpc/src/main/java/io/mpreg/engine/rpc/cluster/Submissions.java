@@ -11,6 +11,7 @@ import io.mpreg.engine.rpc.durable.CallStore;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.peer.SignalAddress;
+import io.mpreg.engine.rpc.peer.WorkflowPeers;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.WorkflowForms;
 import io.mpreg.wire.rpc.WorkflowOptions;
