@@ -15,13 +15,13 @@ record Judge(Tables tables) {
     private static final String STRAY =
             "SELECT kind, id FROM %s EXCEPT SELECT kind, id FROM expected";
 
-    // A due time has no ordering key.
+    // Due times and steps have no ordering key.
     private static final String REORDERED =
             """
     SELECT kind, id FROM (
       SELECT kind, id, LAG(id) OVER (PARTITION BY kind, partner ORDER BY seq) AS previous
       FROM (SELECT kind, partner, id, MIN(seq) AS seq FROM %s GROUP BY kind, partner, id) f
-    ) p WHERE id < previous AND kind <> 'SCHEDULE'
+    ) p WHERE id < previous AND kind NOT IN ('SCHEDULE', 'STEP', 'UNDO')
     """;
 
     /**

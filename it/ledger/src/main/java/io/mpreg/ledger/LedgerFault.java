@@ -16,7 +16,9 @@ public enum LedgerFault {
     OPEN_BREAKER,
     FULL_QUEUE,
     RENAME,
-    WEEKEND;
+    WEEKEND,
+    LOCKED_STEP,
+    HANGING_STEP;
 
     /** Returns the faults of a list such as {@code kill,full-queue}; all for an empty one. */
     public static List<LedgerFault> parse(String list) {

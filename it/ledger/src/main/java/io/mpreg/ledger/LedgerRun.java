@@ -6,6 +6,7 @@ import io.mpreg.ledger.app.Kind;
 import io.mpreg.ledger.app.PartnerService.Answer;
 import io.mpreg.ledger.app.PartnerService.Request;
 import io.mpreg.ledger.app.Routes;
+import io.mpreg.ledger.app.Saga;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * One run of the ledger: faults one after the other, each with the work that must go on beside it.
@@ -27,6 +29,9 @@ public final class LedgerRun {
 
     private static final int FLOOD = Routes.DEPTH + WAVE;
 
+    /** Longer than the timeout of a step. */
+    private static final Duration STEP_OUTAGE = Duration.ofSeconds(45);
+
     private final Site site;
     private final DatabaseServer database;
     private final Tables tables;
@@ -35,6 +40,7 @@ public final class LedgerRun {
     private final SplittableRandom random;
     private final Traffic traffic;
     private final Judge judge;
+    private final SagaJudge sagas;
     private final List<Violation> violations = new ArrayList<>();
     private Version version = Version.FIRST;
 
@@ -59,6 +65,7 @@ public final class LedgerRun {
         random = new SplittableRandom(seed);
         traffic = new Traffic(site, tables, random.nextLong());
         judge = new Judge(tables);
+        sagas = new SagaJudge(tables);
     }
 
     /**
@@ -73,14 +80,19 @@ public final class LedgerRun {
             if (left.isEmpty()) {
                 left.addAll(faults);
             }
-            make(left.remove(random.nextInt(left.size())));
-            partners.recover();
+            try {
+                make(left.remove(random.nextInt(left.size())));
+            } finally {
+                partners.recover();
+            }
             traffic.post(Entry.PARTNERS);
             awaitDueTimeAfter(judge.lastDueTime(), Traffic.PATIENCE);
+            finishSagas();
             String all = judge.workSoFar();
             awaitWork(Traffic.PATIENCE, "receipts", all);
             partners.writeTo(tables);
             violations.addAll(judge.verdict(all));
+            violations.addAll(sagas.verdict());
         }
         return List.copyOf(violations);
     }
@@ -96,7 +108,16 @@ public final class LedgerRun {
         Answer exception = any(Answer.INVALID, Answer.UNREACHABLE);
         switch (fault) {
             case KILL -> kill(begin);
-            case LOCKED_TABLE -> lockTable(length, begin);
+            case LOCKED_TABLE ->
+                    lockTable(
+                            any(
+                                    Stream.of(Kind.values())
+                                            .filter(kind -> !kind.isOfSaga())
+                                            .toArray(Kind[]::new)),
+                            length,
+                            begin);
+            case LOCKED_STEP -> lockTable(any(Kind.STEP, Kind.STEP, Kind.UNDO), STEP_OUTAGE, begin);
+            case HANGING_STEP -> hangSteps(begin);
             case DATABASE_RESTART -> restartDatabase(length, begin);
             case THROW_BEFORE -> failPartner(Request.CHECK, exception, length, begin);
             case THROW_AFTER -> failPartner(Request.NOTIFY, exception, length, begin);
@@ -125,12 +146,13 @@ public final class LedgerRun {
                             .toList());
             awaitDueTimeAfter(judge.lastDueTime(), Traffic.PATIENCE);
             violations.addAll(awaitWork(Traffic.PATIENCE, "receipts", judge.workSoFar()));
+            expectSagas(Traffic.PATIENCE, "TRUE");
         }
         site.restart(victim);
     }
 
-    private void lockTable(Duration length, Consumer<Object> begin) throws Exception {
-        Kind kind = any(Kind.values());
+    private void lockTable(Kind kind, Duration length, Consumer<Object> begin) throws Exception {
+
         begin.accept(kind + ", " + length);
         partners.expectRetries(kind);
         try (Connection connection = database.database().connect();
@@ -145,8 +167,22 @@ public final class LedgerRun {
             if (kind != Kind.SCHEDULE) {
                 awaitDueTimeAfter(dueTime, site.promptly());
             }
+            if (!kind.isOfSaga()) {
+                expectSagas(site.promptly(), "TRUE");
+            }
             connection.rollback();
         }
+    }
+
+    private void hangSteps(Consumer<Object> begin) throws Exception {
+        int partner = random.nextInt(Entry.PARTNERS);
+        begin.accept("partner " + partner);
+        partners.hang(partner);
+        traffic.startSagas();
+        site.pass(STEP_OUTAGE);
+        traffic.post(Entry.PARTNERS);
+        expectHealthy("receipts", "TRUE");
+        expectSagas(site.promptly(), "partner <> " + partner);
     }
 
     private void restartDatabase(Duration length, Consumer<Object> begin) throws Exception {
@@ -173,6 +209,7 @@ public final class LedgerRun {
         traffic.post(WAVE);
         // A subscriber keeps the order of all its messages, so the other partners wait there.
         expectHealthy("receipts", "kind <> 'SUBSCRIBER' AND partner <> " + partner);
+        expectSagas(site.promptly(), "partner <> " + partner);
         // The next due time may be the failing partner's, but the one after it is not.
         awaitDueTimeAfter(judge.lastDueTime(), site.promptly().plusSeconds(30));
     }
@@ -193,6 +230,7 @@ public final class LedgerRun {
             default -> expectHealthy("bookings", "TRUE");
         }
         awaitDueTimeAfter(dueTime, site.promptly());
+        expectSagas(site.promptly(), "TRUE");
         site.client().queues().resume(queue);
     }
 
@@ -209,11 +247,35 @@ public final class LedgerRun {
     private void stayAway(Consumer<Object> begin) throws Exception {
         int onFriday = any(0, Entry.PARTNERS);
         begin.accept(onFriday + " entries wait");
+        traffic.startSagas();
         site.deploy(Version.ABSENT);
         traffic.sendFromOutside(onFriday);
         site.passWeekend();
         traffic.sendFromOutside(WAVE);
         site.deploy(version);
+    }
+
+    /**
+     * Demands the end of some sagas while the fault lasts. One that is stopped may need a verdict.
+     */
+    private void expectSagas(Duration limit, String scope) throws Exception {
+        String unstopped = scope + " AND plot = 'NONE'";
+        if (!traffic.within(limit, () -> sagas.openSagas(unstopped).isEmpty())) {
+            violations.addAll(sagas.stalled(unstopped));
+        }
+    }
+
+    private void finishSagas() throws Exception {
+        SagaOperator operator = new SagaOperator(site.client(), partners);
+        Callable<Boolean> ended =
+                () -> {
+                    List<Long> open = sagas.openSagas("TRUE");
+                    open.forEach(id -> operator.attend(Saga.of(id)));
+                    return open.isEmpty();
+                };
+        if (!traffic.within(Traffic.PATIENCE, ended)) {
+            sagas.openSagas("TRUE").forEach(id -> schedule.accept(operator.describe(Saga.of(id))));
+        }
     }
 
     /** Demands that some work is done while the fault lasts. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 
 /**
@@ -26,22 +27,48 @@ public final class MockPartners implements PartnerService {
 
     private record Booking(Kind kind, long id) {}
 
-    private record Tries(int made, int allowed) {
+    /**
+     * The calls for one booking.
+     *
+     * @param notified the position of its last notification among all requests, or 0
+     */
+    private record Tries(int made, int allowed, long notified) {
         Tries plus(Tries more) {
-            return new Tries(made + more.made, Math.max(allowed, more.allowed));
+            return new Tries(
+                    made + more.made,
+                    Math.max(allowed, more.allowed),
+                    Math.max(notified, more.notified));
         }
     }
 
     private final Map<Booking, Tries> tries = new HashMap<>();
     private BiPredicate<Kind, Entry> hit = (kind, entry) -> false;
     private Map<Request, Answer> failures = Map.of();
+    private CompletableFuture<Boolean> awake = CompletableFuture.completedFuture(true);
+    private long requests;
 
     @Override
-    public synchronized Answer call(Request request, Kind kind, Entry entry) {
+    public Answer call(Request request, Kind kind, Entry entry) {
+        // Like the read of a socket, this wait ignores an interrupt.
+        turn(request, kind, entry).join();
+        return answer(request, kind, entry);
+    }
+
+    private synchronized CompletableFuture<Boolean> turn(Request request, Kind kind, Entry entry) {
+        return request == Request.NOTIFY && hit.test(kind, entry)
+                ? awake
+                : CompletableFuture.completedFuture(true);
+    }
+
+    private synchronized Answer answer(Request request, Kind kind, Entry entry) {
+        requests++;
         boolean isHit = hit.test(kind, entry);
         tries.merge(
                 new Booking(kind, entry.id()),
-                new Tries(request == Request.CHECK ? 1 : 0, isHit ? FAILING_TRIES : HEALTHY_TRIES),
+                new Tries(
+                        request == Request.CHECK ? 1 : 0,
+                        isHit ? FAILING_TRIES : HEALTHY_TRIES,
+                        request == Request.NOTIFY ? requests : 0),
                 Tries::plus);
         return isHit ? failures.getOrDefault(request, Answer.OK) : Answer.OK;
     }
@@ -57,7 +84,19 @@ public final class MockPartners implements PartnerService {
         failures = Map.of(request, answer);
     }
 
-    void recover() {
+    /** Holds the notifications of one partner's steps and compensations until {@link #recover}. */
+    synchronized void hang(int partner) {
+        hit = (kind, entry) -> kind.isOfSaga() && entry.partner() == partner;
+        awake = new CompletableFuture<>();
+    }
+
+    synchronized boolean wasNotified(Kind kind, Entry entry) {
+        Tries made = tries.get(new Booking(kind, entry.id()));
+        return made != null && made.notified > 0;
+    }
+
+    synchronized void recover() {
+        awake.complete(true);
         expectRetries();
     }
 
@@ -67,12 +106,13 @@ public final class MockPartners implements PartnerService {
         tries.forEach(
                 (booking, count) ->
                         rows.add(
-                                "('%s', %s, %s, %s)"
+                                "('%s', %s, %s, %s, %s)"
                                         .formatted(
                                                 booking.kind,
                                                 booking.id,
                                                 count.made,
-                                                count.allowed)));
+                                                count.allowed,
+                                                count.notified)));
         tables.execute("DELETE FROM calls");
         if (!rows.isEmpty()) {
             tables.execute("INSERT INTO calls VALUES " + String.join(", ", rows));

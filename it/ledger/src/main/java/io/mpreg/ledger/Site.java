@@ -3,6 +3,7 @@ package io.mpreg.ledger;
 import io.mpreg.api.MpregClient;
 import io.mpreg.ledger.app.Entry;
 import io.mpreg.ledger.app.Routes;
+import io.mpreg.ledger.app.Saga;
 import java.time.Duration;
 import java.util.Map;
 
@@ -41,6 +42,9 @@ public interface Site {
 
     /** Posts an entry at a node's desk. Any failure is an exception. */
     void post(int node, Entry entry) throws Exception;
+
+    /** Starts a saga at a node. Any failure is an exception. */
+    void start(int node, Saga saga) throws Exception;
 
     /** Returns a client that does not belong to the application. All nodes must run. */
     MpregClient client();

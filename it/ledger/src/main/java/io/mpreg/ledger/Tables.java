@@ -28,26 +28,30 @@ public final class Tables implements AutoCloseable {
         connection = database.connect();
         execute("CREATE TABLE entries (id BIGINT PRIMARY KEY, partner INT)");
         execute("CREATE TABLE receipts" + ROWS);
-        execute("CREATE TABLE calls (kind VARCHAR(20), id BIGINT, made INT, allowed INT)");
+        execute(
+                "CREATE TABLE calls (kind VARCHAR(20), id BIGINT, made INT, allowed INT, notified BIGINT)");
         List<String> booked = new ArrayList<>();
         List<String> expected = new ArrayList<>();
         for (Kind kind : Kind.values()) {
             execute("CREATE TABLE " + kind.table() + ROWS);
             booked.add("SELECT * FROM " + kind.table());
-            // A schedule makes its own entries, and may skip a due time.
+            // A schedule may skip a due time, and the rules for sagas say which steps must run.
             expected.add(
                     "SELECT DISTINCT CAST('%s' AS VARCHAR(20)) AS kind, id, partner FROM %s"
-                            .formatted(kind, kind == Kind.SCHEDULE ? kind.table() : "entries"));
+                            .formatted(kind, kind.isPosted() ? "entries" : kind.table()));
         }
         execute("CREATE VIEW bookings AS " + String.join(" UNION ALL ", booked));
         execute("CREATE VIEW expected AS " + String.join(" UNION ALL ", expected));
+        for (String definition : SagaJudge.SCHEMA) {
+            execute(definition);
+        }
     }
 
     /** Empties PostgreSQL for another run. */
     void clear() throws SQLException {
-        execute("DROP TABLE IF EXISTS MPREG_OUTBOX, MPREG_INBOX");
+        execute("DROP TABLE IF EXISTS MPREG_OUTBOX, MPREG_INBOX, MPREG_STEP");
         execute(
-                "TRUNCATE entries, receipts, calls, "
+                "TRUNCATE entries, receipts, calls, sagas, saga_steps, saga_ends, named_steps, "
                         + Stream.of(Kind.values())
                                 .map(Kind::table)
                                 .collect(Collectors.joining(", ")));
@@ -75,6 +79,17 @@ public final class Tables implements AutoCloseable {
             result.next();
             return result.getLong(1);
         }
+    }
+
+    List<Long> numbers(String query) throws SQLException {
+        List<Long> numbers = new ArrayList<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(query)) {
+            while (rows.next()) {
+                numbers.add(rows.getLong(1));
+            }
+        }
+        return numbers;
     }
 
     /** Sums up a query for the {@code kind} and {@code id} of the entries that break a rule. */

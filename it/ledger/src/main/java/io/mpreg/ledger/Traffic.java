@@ -2,6 +2,7 @@ package io.mpreg.ledger;
 
 import io.mpreg.ledger.app.Entry;
 import io.mpreg.ledger.app.Routes;
+import io.mpreg.ledger.app.Saga;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
@@ -10,11 +11,14 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
-/** The entries that a run posts, and its waits for their work. */
+/** The entries and sagas that a run posts, and its waits for their work. */
 final class Traffic {
 
     /** The time for work that a fault has hit: the takeover of an outbox, or a retry's pause. */
     static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    /** The sagas of one load. Two loads stay below the nodes' limit of open workflows. */
+    private static final int SAGAS = 2 * Entry.PARTNERS;
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(4);
@@ -23,11 +27,13 @@ final class Traffic {
     private final Tables tables;
     private final Random random;
     private long lastId;
+    private long lastSaga;
 
     Traffic(Site site, Tables tables, long seed) {
         this.site = site;
         this.tables = tables;
         this.random = new Random(seed);
+        this.lastSaga = random.nextInt(1_000_000) * 1_000L;
     }
 
     long lastId() {
@@ -40,36 +46,56 @@ final class Traffic {
 
     /**
      * Commits entries one after the other, each at any of some nodes, and has one more declined.
+     * The first ones each come with a saga.
      */
     void post(int entries, List<Integer> nodes) throws Exception {
         for (int i = 0; i < entries; i++) {
             Entry entry = Entry.of(++lastId);
             int node = nodes.get(random.nextInt(nodes.size()));
-            if (i == 0 && offer(node, Entry.of(-entry.id()))) {
+            if (i == 0 && succeeds(() -> site.post(node, Entry.of(-entry.id())))) {
                 throw new IllegalStateException("the desk has not declined an entry");
             }
-            if (!within(
-                    site.promptly(),
-                    () ->
-                            offer(node, entry)
-                                    || tables.count("entries WHERE id = " + entry.id()) > 0)) {
-                // This time the failure ends the run.
-                site.post(node, entry);
+            insist(() -> site.post(node, entry), "entries WHERE id = " + entry.id());
+            if (i < SAGAS) {
+                startSaga(node);
             }
         }
     }
 
-    /** Posts entries at a node until one fails. The database knows whether that one counts. */
+    void startSagas() throws Exception {
+        for (int i = 0; i < SAGAS; i++) {
+            startSaga(random.nextInt(site.nodes()));
+        }
+    }
+
+    private void startSaga(int node) throws Exception {
+        Saga saga = Saga.of(++lastSaga);
+        insist(() -> site.start(node, saga), "sagas WHERE id = " + saga.id());
+    }
+
+    private void insist(Site.Action commit, String row) throws Exception {
+        if (!within(site.promptly(), () -> succeeds(commit) || tables.count(row) > 0)) {
+            // This time the failure ends the run.
+            commit.run();
+        }
+    }
+
+    /**
+     * Posts entries and sagas at a node until one fails. The database knows whether that one
+     * counts.
+     */
     void offer(int entries, int node) {
         boolean taken = true;
         for (int i = 0; i < entries && taken; i++) {
-            taken = offer(node, Entry.of(++lastId));
+            taken =
+                    succeeds(() -> site.start(node, Saga.of(++lastSaga)))
+                            && succeeds(() -> site.post(node, Entry.of(++lastId)));
         }
     }
 
-    private boolean offer(int node, Entry entry) {
+    private static boolean succeeds(Site.Action commit) {
         try {
-            site.post(node, entry);
+            commit.run();
             return true;
         } catch (Exception refused) {
             return false;

@@ -4,6 +4,8 @@ import io.mpreg.ledger.app.Bookkeeper;
 import io.mpreg.ledger.app.Desk;
 import io.mpreg.ledger.app.FirstNames;
 import io.mpreg.ledger.app.Receivers;
+import io.mpreg.ledger.app.SagaDesk;
+import io.mpreg.ledger.app.SagaProvider;
 import io.mpreg.ledger.app.SecondNames;
 import java.util.List;
 
@@ -21,6 +23,8 @@ public enum Version {
                         Desk.class,
                         Bookkeeper.class,
                         Receivers.class,
+                        SagaDesk.class,
+                        SagaProvider.class,
                         this == FIRST ? FirstNames.class : SecondNames.class);
     }
 }

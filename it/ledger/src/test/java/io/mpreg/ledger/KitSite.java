@@ -14,6 +14,8 @@ import io.mpreg.bench.server.TestUsers;
 import io.mpreg.ledger.app.Desk;
 import io.mpreg.ledger.app.Entry;
 import io.mpreg.ledger.app.PartnerService;
+import io.mpreg.ledger.app.Saga;
+import io.mpreg.ledger.app.SagaDesk;
 import io.mpreg.test.ClusterNode;
 import io.mpreg.test.TestCluster;
 import jakarta.enterprise.inject.Produces;
@@ -108,6 +110,11 @@ final class KitSite implements Site, AutoCloseable {
     @Override
     public void post(int node, Entry entry) throws SQLException {
         cluster.nodes().get(node).bean(Desk.class).post(entry);
+    }
+
+    @Override
+    public void start(int node, Saga saga) throws SQLException {
+        cluster.nodes().get(node).bean(SagaDesk.class).start(saga, cluster.now());
     }
 
     @Override

@@ -9,6 +9,8 @@ import io.mpreg.ledger.app.Kind;
 import io.mpreg.ledger.app.PartnerService;
 import io.mpreg.ledger.app.Receipt;
 import io.mpreg.ledger.app.Routes;
+import io.mpreg.ledger.app.Saga;
+import io.mpreg.ledger.app.SagaSteps;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +30,8 @@ record LedgerArchive(Path root, Path folder, String edition) {
                     Kind.class,
                     Receipt.class,
                     Routes.class,
+                    Saga.class,
+                    SagaSteps.class,
                     PartnerService.class,
                     CircuitBreakerOpenException.class,
                     CircuitBreakerOpenException.class.getSuperclass());

@@ -9,15 +9,19 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /** The partners' service on the loopback address. */
 final class PartnerServer implements AutoCloseable {
 
     private final HttpServer server;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
 
     PartnerServer(PartnerService partners) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> answer(exchange, partners));
+        server.setExecutor(threads);
         server.start();
     }
 
@@ -28,7 +32,7 @@ final class PartnerServer implements AutoCloseable {
                     partners.call(
                             PartnerService.Request.valueOf(path[1]),
                             Kind.valueOf(path[2]),
-                            Entry.of(Long.parseLong(path[3])));
+                            new Entry(Long.parseLong(path[3]), Integer.parseInt(path[4])));
             byte[] body = answer.name().getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
@@ -42,5 +46,6 @@ final class PartnerServer implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
+        threads.shutdown();
     }
 }

@@ -11,6 +11,7 @@ import io.mpreg.faults.rig.RigNode;
 import io.mpreg.ledger.Site;
 import io.mpreg.ledger.Version;
 import io.mpreg.ledger.app.Entry;
+import io.mpreg.ledger.app.Saga;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -91,6 +92,11 @@ final class ServerSite implements Site, AutoCloseable {
     @Override
     public void post(int node, Entry entry) throws IOException, InterruptedException {
         ask(rig.nodes().get(node), "entries?id=" + entry.id());
+    }
+
+    @Override
+    public void start(int node, Saga saga) throws IOException, InterruptedException {
+        ask(rig.nodes().get(node), "sagas?id=" + saga.id());
     }
 
     @Override

@@ -40,7 +40,7 @@ public class Bookkeeper {
         insert("receipts", receipt.kind(), receipt.entry());
     }
 
-    private void call(Request request, Kind kind, Entry entry) throws IOException {
+    public void call(Request request, Kind kind, Entry entry) throws IOException {
         switch (partners.call(request, kind, entry)) {
             case OK -> {}
             case INVALID -> throw new IllegalStateException(entry.key() + " answers nonsense");

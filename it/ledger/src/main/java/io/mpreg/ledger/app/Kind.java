@@ -9,7 +9,18 @@ public enum Kind {
     STREAM,
     SCHEDULE,
     FUNCTION,
-    SUBSCRIBER;
+    SUBSCRIBER,
+    STEP,
+    UNDO;
+
+    /** Returns whether it gets the desk's entries, in order. The others make their own. */
+    public boolean isPosted() {
+        return this != SCHEDULE && !isOfSaga();
+    }
+
+    public boolean isOfSaga() {
+        return this == STEP || this == UNDO;
+    }
 
     public String table() {
         return "booked_by_" + name().toLowerCase(Locale.ROOT);

@@ -1,6 +1,6 @@
 /**
- * The ledger's application, which uses only the API of 0.4.0 and has no idempotent method. The test
- * kit and real servers run it. Start at {@link io.mpreg.ledger.app.Receivers}.
+ * The ledger's application, which also runs on 0.4.0 and has no idempotent method. The test kit and
+ * real servers run it. Start at {@link io.mpreg.ledger.app.Receivers}.
  */
 @NullMarked
 package io.mpreg.ledger.app;

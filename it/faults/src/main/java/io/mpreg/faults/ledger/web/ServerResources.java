@@ -26,7 +26,11 @@ public class ServerResources {
     PartnerService partners() {
         String address = System.getProperty("ledger.partners");
         return (request, kind, entry) -> {
-            URI call = URI.create("%s/%s/%s/%s".formatted(address, request, kind, entry.id()));
+            URI call =
+                    URI.create(
+                            "%s/%s/%s/%s/%s"
+                                    .formatted(
+                                            address, request, kind, entry.id(), entry.partner()));
             try (InputStream answer = call.toURL().openStream()) {
                 return PartnerService.Answer.valueOf(
                         new String(answer.readAllBytes(), StandardCharsets.UTF_8));
