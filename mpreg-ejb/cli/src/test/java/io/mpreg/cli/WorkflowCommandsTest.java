@@ -171,7 +171,7 @@ class WorkflowCommandsTest extends ScriptedNode {
         replies.add("{'requestId':'r'}");
 
         assertThat(run("workflow", "submit", "{\"commands\":[]}").exit()).isZero();
-        assertThat(requests.get(0)).contains("\"undoOnPurpose\":true");
+        assertThat(requests.get(0)).contains("\"undoOnPurpose\":true", "\"keepResults\":true");
     }
 
     @Test

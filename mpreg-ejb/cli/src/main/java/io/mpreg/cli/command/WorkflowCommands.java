@@ -121,6 +121,9 @@ public final class WorkflowCommands extends BaseCommand {
         if (terminal.edition().has(EditionOption.UNDO_ON_PURPOSE)) {
             fields.putIfAbsent(WorkflowOptions.UNDO_ON_PURPOSE, true);
         }
+        if (terminal.edition().has(EditionOption.KEEP_RESULTS)) {
+            fields.putIfAbsent(WorkflowOptions.KEEP_RESULTS, true);
+        }
         Row body = new Row(fields);
         Row reply =
                 rest().send("POST", "workflows", id == null ? body : body.with("requestId", id));
