@@ -16,6 +16,7 @@ import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.Retry;
+import io.mpreg.api.workflow.StopCause;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -30,6 +31,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -184,6 +186,19 @@ class StepCourseTest {
         RpcResult result = ended(WorkflowState.COMPENSATED);
         assertThat(result.stepsUnknown()).isEmpty();
         assertThat(ResultForm.withState(result)).containsEntry("stepsDone", List.of("mail"));
+    }
+
+    @Test
+    void aStartAfterItsDeadlineEndsAsExpiredAndCanBeRepeated() {
+        deploy();
+        RpcRequest late = RpcRequest.inOrder(RESERVE, PAY).requestId("r").deadline(Instant.EPOCH);
+
+        now(rpc().submitAsync(late));
+        now(rpc().submitAsync(late));
+
+        assertThat(ran).isEmpty();
+        assertThat(ended(WorkflowState.COMPENSATED).stepsUnknown()).isEmpty();
+        assertThat(now(rpc().reportAsync("r")).orElseThrow().cause()).contains(StopCause.EXPIRED);
     }
 
     @Test

@@ -78,23 +78,29 @@ public final class KeptCalls {
     public CallDraft draft(
             RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
         OpenRequests requests = services.requests();
-        Duration timeout = services.host().settings().timeoutOf(requests.withinDeadline(request));
+
         Graph graph = requests.check(request, caller);
         boolean waits = !graph.events().stream().allMatch(EventPlan::isSignal);
         request.kind().ifPresent(kind -> Signal.checkName("kind", kind));
         request.onEnd().ifPresent(target -> EndSender.authorize(target, caller));
-        CallDraft draft =
-                new CallDraft(
-                        StoredCall.of(
-                                forAllNodes(request),
-                                requests.identify(request, caller),
-                                caller,
-                                clock.getAsLong(),
-                                waits ? Optional.of(services.moments().get()) : Optional.empty(),
-                                publication),
+        StoredCall call =
+                StoredCall.of(
+                        forAllNodes(request),
+                        requests.identify(request, caller),
                         caller,
-                        timeout);
-        if (draft.call().undoesOnPurpose()) {
+                        clock.getAsLong(),
+                        waits ? Optional.of(services.moments().get()) : Optional.empty(),
+                        publication);
+        // An outbox may bring a committed start after its deadline. Such a workflow ends as
+        // expired, so that onEnd tells its starter.
+        Duration timeout =
+                services.host()
+                        .settings()
+                        .timeoutOf(
+                                call.undoesOnPurpose()
+                                        ? request
+                                        : requests.withinDeadline(request));
+        if (call.undoesOnPurpose()) {
             services.workflows()
                     .level()
                     .requireNoOlderNode(
@@ -102,13 +108,13 @@ public final class KeptCalls {
                                     + EditionOption.UNDO_ON_PURPOSE.key()
                                     + ")");
         }
-        if (draft.call().keepsResult()) {
+        if (call.keepsResult()) {
             services.workflows()
                     .level()
                     .requireNoOlderNode(
                             "a workflow of edition 0.5 (" + EditionOption.KEEP_RESULTS.key() + ")");
         }
-        return draft;
+        return new CallDraft(call, caller, timeout);
     }
 
     /* An older node that took the workflow over would skip or fail a step that has begun here. */
