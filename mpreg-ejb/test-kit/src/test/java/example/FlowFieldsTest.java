@@ -19,6 +19,7 @@ import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.api.workflow.Flow;
+import io.mpreg.api.workflow.Signal;
 import io.mpreg.api.workflow.Step;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.test.TestNode;
@@ -85,6 +86,12 @@ public class FlowFieldsTest {
             @JsonbDateFormat("dd.MM.yyyy") LocalDate due) {
         public boolean isLarge() {
             return true;
+        }
+    }
+
+    public record Change(int amount, String note) {
+        public boolean isLarge() {
+            return amount > 2;
         }
     }
 
@@ -201,6 +208,23 @@ public class FlowFieldsTest {
         flow.run(api::decline);
         assertThat(run()).isEqualTo(WorkflowState.COMPENSATED);
         assertThat(shop.notes).containsExactly("review", "b1");
+    }
+
+    @Test
+    void aSignalMayLackAComponentAndHaveAComputedFieldOrATag() {
+        deploy("0.4");
+        Signal<Change> changed = Signal.of("changed", Change.class);
+        Signal<Card> paid = Signal.of("paid", Card.class);
+        flow.await(changed, Duration.ofDays(1));
+        flow.await(paid, Duration.ofDays(1));
+        run();
+
+        assertThatThrownBy(() -> shop.mpreg.rpc().signal("1", "changed", new Card("c1")))
+                .hasMessageContaining("does not fit the signal");
+        shop.mpreg.workflows().signal("1", changed, new Change(3, null));
+        shop.mpreg.workflows().signal("1", paid, new Card(null));
+
+        assertThat(state()).isEqualTo(WorkflowState.SUCCEEDED);
     }
 
     @Test

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -198,15 +199,19 @@ public final class Flow {
     private <T> Step<T> await(Signal<T> signal, UnaryOperator<EventDependency> terms) {
         String step = unique(signal.name());
         String wait = unique(step + "-signal");
+        Function<Map<String, String>, Command> withShape =
+                shape ->
+                        Command.of(step, WorkflowFunctions.VALUE, Ref.to(wait))
+                                .after(
+                                        terms.apply(
+                                                EventDependency.on(
+                                                                wait,
+                                                                EventDependency.Type.SIGNAL,
+                                                                signal.name())
+                                                        .filter(shape)));
         return append(
-                Command.of(step, WorkflowFunctions.VALUE, Ref.to(wait))
-                        .after(
-                                terms.apply(
-                                        EventDependency.on(
-                                                        wait,
-                                                        EventDependency.Type.SIGNAL,
-                                                        signal.name())
-                                                .filter(signal.shape()))));
+                withShape.apply(codec == null ? signal.shape() : signal.shape(codec)),
+                withShape.apply(signal.shape()));
     }
 
     /** Adds a wait for the end of another workflow. */

@@ -1,10 +1,14 @@
 package io.mpreg.api.workflow;
 
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.codec.WrittenField;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -46,7 +50,30 @@ public record Signal<T>(String name, Class<T> type) {
         }
     }
 
-    /* An annotation may change the JSON in any way. */
+    /**
+     * Returns the filter of a wait, corrected by the fields that the application's codec writes.
+     */
+    Map<String, String> shape(ValueCodec codec) {
+        Optional<List<WrittenField>> written = codec.fields(type);
+        if (written.isEmpty() && (type.isRecord() || type.isEnum())) {
+            // Either the type has an adapter, or the codec tells the fields of no type.
+            return codec.fields(String.class).isPresent() ? Map.of() : shape();
+        }
+        Map<String, String> shape = new TreeMap<>(shape());
+        List<String> names =
+                written.orElse(List.of()).stream()
+                        .map(field -> field.name().replace(" ", ""))
+                        .toList();
+        shape.computeIfPresent(
+                FIELDS,
+                (key, components) ->
+                        Set.copyOf(names).equals(Set.of(components.split(" ")))
+                                ? components
+                                : String.join(" ", names));
+        return shape;
+    }
+
+    /* The digests of stored workflows have this filter. An annotation may change the JSON in any way. */
     Map<String, String> shape() {
         if (type.getAnnotations().length > 0) {
             return Map.of();

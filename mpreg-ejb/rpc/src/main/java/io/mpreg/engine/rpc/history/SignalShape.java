@@ -61,9 +61,10 @@ public final class SignalShape {
         return tree == null ? "null" : tree instanceof Boolean ? "boolean" : "string";
     }
 
-    /* A naming strategy changes only the case and the separators. */
+    /* A naming strategy changes only the case and the separators, and the tag of a sealed type is no field. */
     private static Set<String> plain(Collection<?> names) {
         return names.stream()
+                .filter(name -> !name.equals("@type"))
                 .map(name -> name.toString().replaceAll("[-_ ]", "").toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
     }
