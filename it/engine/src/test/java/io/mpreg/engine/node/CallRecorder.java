@@ -15,6 +15,7 @@ import io.mpreg.engine.session.Sessions;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.time.UlidSource;
+import io.mpreg.wire.rpc.WorkflowForms;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -117,7 +118,9 @@ final class CallRecorder implements AutoCloseable {
             if (call == null) {
                 throw new AssertionError("no " + type.getSimpleName() + " has reached the node");
             }
-            for (Object argument : call.arguments()) {
+            for (Object given : call.arguments()) {
+                Object argument =
+                        given instanceof WorkflowForms.Search search ? search.query() : given;
                 if (type.isInstance(argument) && wanted.test(type.cast(argument))) {
                     return type.cast(argument);
                 }
