@@ -410,7 +410,7 @@ class FunctionQueueTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"a,a", "b,a", "b,a b c"})
+    @CsvSource({"a,a", "b,a", "b,a b c", "b,a a"})
     void aKeyKeepsItsOrderWhileTheQueueIsCreated(String publisher, String providers) {
         try (RegistrySteps nodes = new RegistrySteps(1).form("a", "b", "c")) {
             List<Integer> got = new ArrayList<>();

@@ -52,6 +52,10 @@ final class QueueInlet {
                 });
     }
 
+    synchronized boolean isIdle() {
+        return !sending;
+    }
+
     /** Returns whether a worker has to start. */
     private synchronized boolean enter(Waiting one) {
         waiting.add(one);

@@ -37,6 +37,7 @@ import io.mpreg.wire.transaction.RefusalKind;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +73,9 @@ public final class TopicTriggers {
     private final LongAdder lost = new LongAdder();
     private final LongAdder circles = new LongAdder();
     private volatile Optional<TriggersFor040> stored = Optional.empty();
+
+    /** The inlets in use by function, so that its providers keep one order. Guarded by itself. */
+    private final Map<String, QueueInlet> inlets = new HashMap<>();
 
     /** The actions that close the open triggers. */
     private final Set<Runnable> open = ConcurrentHashMap.newKeySet();
@@ -133,7 +137,14 @@ public final class TopicTriggers {
     /** Stores a call for a publisher's node that knows no queue of the function. */
     CompletionStage<?> store(TriggerCall call, UnifiedMessage message) {
         FunctionQueue queue = queue(call.descriptor.name()).orElse(null);
-        return queue == null ? submitFor040(call, message) : call.inlet.add(queue, message);
+        if (queue == null) {
+            return submitFor040(call, message);
+        }
+        synchronized (inlets) {
+            inlets.values().removeIf(QueueInlet::isIdle);
+            return inlets.computeIfAbsent(call.descriptor.name(), any -> call.inlet)
+                    .add(queue, message);
+        }
     }
 
     /** Returns the check that takes over the attempts which a provider must not run itself. */
