@@ -27,6 +27,11 @@ public enum LedgerFault {
                 : Options.names(list).stream().map(LedgerFault::of).toList();
     }
 
+    /** Returns whether the fault strikes entries and no sagas. */
+    boolean needsEntries() {
+        return this == LOCKED_TABLE || this == FULL_QUEUE || this == RENAME;
+    }
+
     private static LedgerFault of(String label) {
         return Stream.of(values())
                 .filter(fault -> fault.toString().equals(label))

@@ -42,7 +42,7 @@ public final class LedgerRun {
     private final Judge judge;
     private final SagaJudge sagas;
     private final List<Violation> violations = new ArrayList<>();
-    private Version version = Version.FIRST;
+    private Version version;
 
     /**
      * Prepares a run.
@@ -62,6 +62,7 @@ public final class LedgerRun {
         this.tables = tables;
         this.partners = partners;
         this.schedule = schedule;
+        version = site.firstVersion();
         random = new SplittableRandom(seed);
         traffic = new Traffic(site, tables, random.nextLong());
         judge = new Judge(tables);
@@ -290,7 +291,7 @@ public final class LedgerRun {
     }
 
     private void awaitDueTimeAfter(long last, Duration limit) throws Exception {
-        if (!traffic.within(limit, () -> judge.lastDueTime() > last)) {
+        if (traffic.hasEntries() && !traffic.within(limit, () -> judge.lastDueTime() > last)) {
             violations.add(new Violation("stalled bookings", Kind.SCHEDULE, 1, last + 1));
         }
     }

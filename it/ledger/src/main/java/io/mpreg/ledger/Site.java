@@ -7,7 +7,7 @@ import io.mpreg.ledger.app.Saga;
 import java.time.Duration;
 import java.util.Map;
 
-/** The nodes on which the ledger runs, numbered from 0. They begin with {@link Version#FIRST}. */
+/** The nodes on which the ledger runs, numbered from 0. */
 public interface Site {
 
     /**
@@ -39,6 +39,11 @@ public interface Site {
     }
 
     int nodes();
+
+    /** Returns the version with which the nodes begin. */
+    default Version firstVersion() {
+        return Version.FIRST;
+    }
 
     /** Posts an entry at a node's desk. Any failure is an exception. */
     void post(int node, Entry entry) throws Exception;

@@ -36,6 +36,10 @@ final class Traffic {
         this.lastSaga = random.nextInt(1_000_000) * 1_000L;
     }
 
+    boolean hasEntries() {
+        return site.firstVersion() != Version.SAGAS;
+    }
+
     long lastId() {
         return lastId;
     }
@@ -50,16 +54,22 @@ final class Traffic {
      */
     void post(int entries, List<Integer> nodes) throws Exception {
         for (int i = 0; i < entries; i++) {
-            Entry entry = Entry.of(++lastId);
             int node = nodes.get(random.nextInt(nodes.size()));
-            if (i == 0 && succeeds(() -> site.post(node, Entry.of(-entry.id())))) {
-                throw new IllegalStateException("the desk has not declined an entry");
+            if (hasEntries()) {
+                postEntry(node, i == 0);
             }
-            insist(() -> site.post(node, entry), "entries WHERE id = " + entry.id());
             if (i < SAGAS) {
                 startSaga(node);
             }
         }
+    }
+
+    private void postEntry(int node, boolean afterDeclinedOne) throws Exception {
+        Entry entry = Entry.of(++lastId);
+        if (afterDeclinedOne && succeeds(() -> site.post(node, Entry.of(-entry.id())))) {
+            throw new IllegalStateException("the desk has not declined an entry");
+        }
+        insist(() -> site.post(node, entry), "entries WHERE id = " + entry.id());
     }
 
     void startSagas() throws Exception {
@@ -89,7 +99,8 @@ final class Traffic {
         for (int i = 0; i < entries && taken; i++) {
             taken =
                     succeeds(() -> site.start(node, Saga.of(++lastSaga)))
-                            && succeeds(() -> site.post(node, Entry.of(++lastId)));
+                            && (!hasEntries()
+                                    || succeeds(() -> site.post(node, Entry.of(++lastId))));
         }
     }
 
@@ -104,7 +115,7 @@ final class Traffic {
 
     /** Sends entries as another application would, which no node may refuse. */
     void sendFromOutside(int entries) throws SQLException {
-        for (int i = 0; i < entries; i++) {
+        for (int i = 0; hasEntries() && i < entries; i++) {
             Entry entry = Entry.of(++lastId);
             tables.execute(
                     "INSERT INTO entries VALUES (%s, %s)".formatted(entry.id(), entry.partner()));

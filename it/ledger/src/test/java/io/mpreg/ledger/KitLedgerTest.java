@@ -24,6 +24,8 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("external")
 class KitLedgerTest {
 
+    private static final boolean SAGAS_ONLY = Boolean.getBoolean("ledger.sagas-only");
+
     private static DatabaseServer database;
     private static Tables tables;
     private static AgroalDataSource pool;
@@ -55,7 +57,10 @@ class KitLedgerTest {
     /** The seeds take the faults in turn. A fault has three nodes at every third of its turns. */
     @TestFactory
     Stream<DynamicTest> everyDurableMethodTakesEffectOnce() {
-        List<LedgerFault> faults = LedgerFault.parse(System.getProperty("ledger.faults", ""));
+        List<LedgerFault> faults =
+                LedgerFault.parse(System.getProperty("ledger.faults", "")).stream()
+                        .filter(fault -> !(SAGAS_ONLY && fault.needsEntries()))
+                        .toList();
         int first = Integer.getInteger("ledger.first", 0);
         return IntStream.range(first, first + Integer.getInteger("ledger.seeds", faults.size()))
                 .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed, faults)));
@@ -72,7 +77,9 @@ class KitLedgerTest {
         MockPartners partners = new MockPartners();
         tables.clear();
         List<Violation> violations;
-        try (KitSite site = new KitSite(nodes, pool, partners, seed)) {
+        try (KitSite site =
+                new KitSite(
+                        nodes, SAGAS_ONLY ? Version.SAGAS : Version.FIRST, pool, partners, seed)) {
             violations =
                     new LedgerRun(site, database, tables, partners, seed, schedule::add)
                             .run(

@@ -41,6 +41,7 @@ final class KitSite implements Site, AutoCloseable {
     private static final AtomicReference<Surroundings> CURRENT = new AtomicReference<>();
 
     private final CommitTrap trap;
+    private final Version first;
     private final TestCluster cluster;
 
     /** The beans that a server would supply. */
@@ -62,12 +63,13 @@ final class KitSite implements Site, AutoCloseable {
         }
     }
 
-    KitSite(int nodes, DataSource pool, PartnerService partners, long seed) {
+    KitSite(int nodes, Version first, DataSource pool, PartnerService partners, long seed) {
+        this.first = first;
         trap = new CommitTrap(seed);
         CURRENT.set(new Surroundings(pool, partners, trap));
         Map<String, String> keys = new HashMap<>(NODE_KEYS);
         keys.putAll(Site.applicationKeys(System.getProperty("ledger.edition", "0.5"), DATA_SOURCE));
-        cluster = TestCluster.start(nodes, keys, beans(Version.FIRST));
+        cluster = TestCluster.start(nodes, keys, beans(first));
     }
 
     /** Opens a JTA pool, which all nodes and runs share because connections are costly. */
@@ -105,6 +107,11 @@ final class KitSite implements Site, AutoCloseable {
     @Override
     public int nodes() {
         return cluster.nodes().size();
+    }
+
+    @Override
+    public Version firstVersion() {
+        return first;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.mpreg.ledger.app;
 
 import io.mpreg.api.queue.MpregConsumer;
-import io.mpreg.api.route.MpregBinding;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.stream.MpregStream;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,11 +29,5 @@ public class Receivers {
     @MpregSchedule(name = "ledger-interest", every = "10s")
     public void addInterest(Instant due) throws IOException, SQLException {
         books.bookAndSend(Kind.SCHEDULE, Entry.of(due.getEpochSecond()));
-    }
-
-    @MpregConsumer(queue = Routes.RECEIPTS, concurrency = 2, maxDepth = 4 * Routes.DEPTH)
-    @MpregBinding(patterns = Routes.BOOKED)
-    public void file(Receipt receipt) throws SQLException {
-        books.file(receipt);
     }
 }
