@@ -51,7 +51,7 @@ public final class MemoryAccount {
      * @return false if they do not; nothing is booked then
      */
     public boolean reserve(long bytes) {
-        boolean fits = budget.reserve(bytes, ceiling);
+        boolean fits = budget.reserve(bytes, extendedCeiling(0));
         if (fits) {
             used.add(bytes);
         }
@@ -60,15 +60,36 @@ public final class MemoryAccount {
 
     /** Returns whether bytes would fit now, and books nothing. */
     public boolean hasRoom(long bytes) {
-        if (budget.used() + bytes <= ceiling) {
+        return hasRoom(bytes, 0);
+    }
+
+    /** Returns whether bytes would fit now without a part of the budget's extension. */
+    public boolean hasRoom(long bytes, long without) {
+        long most = extendedCeiling(without);
+        if (budget.used() + bytes <= most) {
             return true;
         }
         // Only a reservation makes the budget reclaim memory.
-        boolean fits = reserve(bytes);
+        boolean fits = budget.reserve(bytes, most);
         if (fits) {
-            release(bytes);
+            budget.release(bytes);
         }
         return fits;
+    }
+
+    /**
+     * Lets all accounts that are not reclaimable exceed the budget by further bytes, or takes that
+     * back.
+     */
+    public void extendBudget(long bytes) {
+        budget.extend(bytes);
+    }
+
+    /* The maximum also covers the overflow of an unlimited budget. */
+    private long extendedCeiling(long without) {
+        return reclaimer != null
+                ? ceiling
+                : Math.max(ceiling, ceiling + budget.extension() - without);
     }
 
     /** Books bytes even if they exceed the budget. */

@@ -47,6 +47,7 @@ public final class MemoryBudget {
     private final long highWater;
     private final Executor workers;
     private final AtomicLong used = new AtomicLong();
+    private final AtomicLong extension = new AtomicLong();
     private final LongAdder refused = new LongAdder();
     private final LongAdder reclaims = new LongAdder();
     private final AtomicBoolean reclaiming = new AtomicBoolean();
@@ -172,6 +173,14 @@ public final class MemoryBudget {
         if (used.addAndGet(bytes) > highWater) {
             reclaimLater();
         }
+    }
+
+    void extend(long bytes) {
+        extension.addAndGet(bytes);
+    }
+
+    long extension() {
+        return extension.get();
     }
 
     void release(long bytes) {

@@ -12,6 +12,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
+import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.Activity;
@@ -49,6 +50,7 @@ import io.mpreg.engine.rpc.workflow.Expectations;
 import io.mpreg.engine.rpc.workflow.UnknownSteps;
 import io.mpreg.engine.rpc.workflow.WaitingResults;
 import io.mpreg.engine.rpc.workflow.WorkflowCounts;
+import io.mpreg.engine.rpc.workflow.WorkflowHeap;
 import io.mpreg.engine.rpc.workflow.WorkflowServices;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
@@ -192,6 +194,7 @@ public final class RpcEngine implements AutoCloseable {
                         queues,
                         neighbours.topics().clients(),
                         new ClientContext(own.caller(), own.codec(), gate, own.callbacks()));
+        MemoryAccount memory = host.memory().account("rpc results");
         WorkflowServices services =
                 new WorkflowServices(
                         host,
@@ -200,7 +203,8 @@ public final class RpcEngine implements AutoCloseable {
                         topics::publish,
                         new EndSender(sender, gate, host),
                         own,
-                        host.memory().account("rpc results"),
+                        memory,
+                        new WorkflowHeap(memory),
                         waitingResults,
                         workflows,
                         fit,

@@ -15,12 +15,15 @@ import io.mpreg.engine.rpc.spi.SessionRpc;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The id, state and result of a workflow beside the traffic of others. */
 @Tag("slow")
@@ -207,6 +210,40 @@ class KeptIdsTest extends ClusterFixture {
         submit("c", "order", CHARGE);
 
         assertThat(steps("order")).containsExactly("17");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aKindThatFillsTheHeapLeavesRoomForOthers(boolean events) {
+        alone("mpreg.node.memory", "1MiB");
+        String padding = "x".repeat(180);
+        Command waits = echo("one", events ? Ref.event("never." + padding) : Ref.signal("never"));
+        SessionRpc rpc = rpc("c");
+        BiConsumer<String, Integer> fill =
+                (kind, count) -> {
+                    for (int n = 0; n < count; n++) {
+                        lab.await(
+                                rpc.submitAsync(
+                                        RpcRequest.of(waits)
+                                                .kind(kind)
+                                                .requestId(kind + n + padding)));
+                    }
+                };
+        LongSupplier used =
+                () ->
+                        ((Number) lab.application("c").monitor().metrics().get("memory.used"))
+                                .longValue();
+        long limit = 1 << 20;
+
+        assertThatThrownBy(() -> fill.accept("busy", 3_000))
+                .hasMessageContainingAll("MPREG-1429", "mpreg.node.memory");
+        assertThat(used.getAsLong()).isBetween(limit - 4_000, limit + 4_000);
+
+        fill.accept("quiet", 100);
+        order("c");
+        assertRunsOnce();
+        assertThatThrownBy(() -> fill.accept("third", 3_000)).hasMessageContaining("'third'");
+        assertThat(used.getAsLong()).isLessThan(limit * 4 / 3);
     }
 
     @Test

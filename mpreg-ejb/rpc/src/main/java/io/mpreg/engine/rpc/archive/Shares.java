@@ -27,6 +27,11 @@ public final class Shares {
         return own + (total - own) * 3 / 4;
     }
 
+    /** Returns the part of the total that a new user is not charged. */
+    public synchronized long spare() {
+        return total - total * 3 / 4;
+    }
+
     public synchronized long total() {
         return total;
     }

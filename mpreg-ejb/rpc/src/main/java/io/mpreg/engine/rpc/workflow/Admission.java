@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The open workflows of one store by id, within the limits of their number, their bytes and the
- * heap. Their kinds have {@link Shares} of the first two.
+ * heap. Their kinds have {@link Shares} of each.
  *
  * <p>A triggered function keeps its place here until the calls that its own messages trigger are
  * stored. If these were refused at the limit, a full store could never drain. So such chained calls
@@ -114,10 +114,16 @@ final class Admission {
                             + "'",
                     maxSignals);
         }
-        if (!services.memory().reserve(resident.bytes() + extra)) {
-            throw services.host().memory().refusal("workflow '" + resident.id + "'");
+        if (!services.heap().hasRoom(resident.origin.share(), resident.bytes() + extra)) {
+            throw services.host()
+                    .memory()
+                    .refusal(
+                            "workflow '"
+                                    + resident.id
+                                    + "' of the kind '"
+                                    + LogText.of(resident.origin.share())
+                                    + "'");
         }
-        services.memory().release(resident.bytes() + extra);
         if (limits.apply() && !resident.chained) {
             limits.acquire(UserLimits.Resource.DURABLE_CALLS, services.settings().maxCalls());
             resident.limits = limits;
@@ -127,7 +133,7 @@ final class Admission {
 
     /** Adds a request that is stored already, whatever the limits. */
     void add(WorkflowHandle resident) {
-        services.memory().add(resident.bytes());
+
         book(resident, 1);
         if (resident.signal != null) {
             signals.add(resident.signal.line(), resident);
@@ -137,6 +143,7 @@ final class Admission {
 
     private void book(WorkflowHandle resident, long sign) {
         count.add(resident.origin.share(), sign);
+        services.heap().book(resident.origin.share(), sign * resident.bytes());
         bytes.add(resident.origin.share(), sign * resident.size);
         if (resident.signal != null) {
             signalCount.add(resident.signal.share(), sign);
@@ -145,7 +152,7 @@ final class Admission {
 
     void remove(WorkflowHandle resident) {
         if (open.remove(resident.id, resident)) {
-            services.memory().release(resident.bytes());
+
             book(resident, -1);
             if (resident.signal != null) {
                 signals.remove(resident.signal.line(), resident);

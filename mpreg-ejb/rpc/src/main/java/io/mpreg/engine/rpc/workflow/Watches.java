@@ -46,7 +46,7 @@ final class Watches {
      */
     CompletableFuture<Void> begin(WorkflowHandle resident, List<Watch> watches) {
         resident.watches = watches.toArray(Watch[]::new);
-        watches.forEach(watch -> count(watch, 1));
+        watches.forEach(watch -> services.heap().book(resident.origin.share(), watch.bytes()));
         return Futures.forAll(watches, topics::add);
     }
 
@@ -64,15 +64,7 @@ final class Watches {
         }
         for (Watch ended : parts.getOrDefault(false, List.of())) {
             topics.remove(ended);
-            count(ended, -1);
-        }
-    }
-
-    private void count(Watch watch, int change) {
-        if (change > 0) {
-            services.memory().add(watch.bytes());
-        } else {
-            services.memory().release(watch.bytes());
+            services.heap().book(resident.origin.share(), -ended.bytes());
         }
     }
 

@@ -22,6 +22,7 @@ import java.util.concurrent.Executor;
  * @param publisher publishes the values of calls that a topic has caused
  * @param own the node's context, used to read arguments and write results
  * @param memory the account of the open requests and the index of results
+ * @param heap the part of that account that the kinds of open workflows share
  * @param peers completes when the node is assembled
  */
 public record WorkflowServices(
@@ -32,6 +33,7 @@ public record WorkflowServices(
         EndSender ends,
         ClientContext own,
         MemoryAccount memory,
+        WorkflowHeap heap,
         WaitingResults waiting,
         WorkflowCounts counts,
         WorkflowFit fit,
