@@ -23,6 +23,7 @@ import io.mpreg.engine.registry.member.RegistryRepair;
 import io.mpreg.engine.registry.member.Retirement;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.DefinitionKind;
+import io.mpreg.engine.registry.spi.IdReview;
 import io.mpreg.engine.registry.spi.RegistrySettings;
 import io.mpreg.engine.registry.spi.RegistryStatus;
 import io.mpreg.engine.registry.spi.SharedRegistry;
@@ -424,6 +425,9 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     /** Removes a node that is gone for good, also from the voters. It blocks. */
     public void forget(String node) {
         await(repair.recoverWithout(node));
+        if (cluster.releaseGate().hasReached(ReleaseLevel.V0_5)) {
+            await(IdReview.demand(this, node, cluster.clock().next()));
+        }
         await(maintain(NODES, node, present -> Optional.empty()));
     }
 

@@ -2,12 +2,12 @@ package io.mpreg.engine.rpc;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.engine.cluster.spi.Belonging;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.LateTries;
 import io.mpreg.engine.rpc.cluster.SignalSearch;
 import io.mpreg.engine.rpc.durable.KeptCalls;
-import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.peer.SentSignal;
 import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.peer.WorkflowPeers;
@@ -16,7 +16,6 @@ import io.mpreg.engine.rpc.provider.StepQuery;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The peers of the workflows of a node, which may be alone. */
@@ -48,10 +47,13 @@ record NodePeers(KeptCalls durable, LateTries tries, @Nullable ClusterRpc cluste
     }
 
     @Override
-    public CompletableFuture<Optional<String>> laterRun(String id, Supplier<StoredCall> stored) {
-        return cluster == null
-                ? CompletableFuture.completedFuture(Optional.empty())
-                : cluster.submissions().laterRun(id, stored);
+    public Belonging belonging() {
+        return cluster == null ? Belonging.SURE : cluster.reviews().belonging();
+    }
+
+    @Override
+    public long idReview() {
+        return cluster == null ? 0 : cluster.reviews().due();
     }
 
     @Override

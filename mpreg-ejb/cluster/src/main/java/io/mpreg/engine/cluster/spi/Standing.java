@@ -23,6 +23,14 @@ public interface Standing {
      */
     CompletableFuture<Void> whenCurrent();
 
+    /**
+     * Returns whether this node would know it if it were forgotten. It is cheap enough for each
+     * step.
+     */
+    default Belonging belonging() {
+        return Belonging.SURE;
+    }
+
     /** Returns the ids of all nodes of the cluster, running or not, this one included. */
     Set<String> nodes();
 

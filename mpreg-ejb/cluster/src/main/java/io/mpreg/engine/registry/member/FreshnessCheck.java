@@ -2,6 +2,7 @@ package io.mpreg.engine.registry.member;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.spi.Belonging;
 import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
@@ -41,6 +42,11 @@ public final class FreshnessCheck implements Standing {
     private static final long RETRY_AFTER_MS = 1_000;
     private static final String KEY = "mpreg.cluster.without-majority";
 
+    /** The time within which a node that has started or woken usually finds its cluster. */
+    private static final long RETURN_MS = 30_000;
+
+    private static final long BACK = Long.MIN_VALUE;
+
     private final RegistryContext context;
     private final LeaderFollower follower;
     private final Founding founding;
@@ -56,6 +62,12 @@ public final class FreshnessCheck implements Standing {
     private volatile boolean unlimited;
     private volatile boolean alone;
     private volatile boolean everCurrent;
+    private volatile long reviewedAt;
+
+    /**
+     * The time of its start or of the end of a pause; {@link #BACK} once it has had a lease since.
+     */
+    private volatile long returnedAt;
 
     // Used by the loop.
     private long settledIncarnation;
@@ -72,6 +84,8 @@ public final class FreshnessCheck implements Standing {
         this.held = new WaitingRequests(context.workers);
         this.startedAt = context.now();
         this.currentAt = startedAt;
+        this.reviewedAt = startedAt;
+        this.returnedAt = startedAt;
         this.settledIncarnation = context.incarnation();
     }
 
@@ -86,6 +100,30 @@ public final class FreshnessCheck implements Standing {
     public boolean isCurrent() {
         return missesNothing()
                 || (alone && context.settings.withoutMajority() == WithoutMajority.SERVE);
+    }
+
+    @Override
+    public Belonging belonging() {
+        long now = context.now();
+        if (now < follower.leaseEnd()
+                || (alone && context.settings.withoutMajority() == WithoutMajority.SERVE)) {
+            return Belonging.SURE;
+        }
+        long since = hasSlept(now) ? now : returnedAt;
+        if (since == BACK ? unlimited : isOnlyVoter()) {
+            return Belonging.SURE;
+        }
+        return since != BACK && now - since < RETURN_MS ? Belonging.RETURNING : Belonging.CUT_OFF;
+    }
+
+    private boolean isOnlyVoter() {
+        return unlimited && context.copy.agreed().voters().size() == 1;
+    }
+
+    /* A pause changes nothing for a node that had no lease before it. */
+    private boolean hasSlept(long now) {
+        long last = reviewedAt;
+        return now - last >= Renewal.LEASE_MS && last < follower.leaseEnd();
     }
 
     public boolean actsAlone() {
@@ -178,6 +216,12 @@ public final class FreshnessCheck implements Standing {
 
     void review(Neighbours neighbours) {
         long now = context.now();
+        if (now < follower.leaseEnd()) {
+            returnedAt = BACK;
+        } else if (hasSlept(now)) {
+            returnedAt = now;
+        }
+        reviewedAt = now;
         // A node with an old copy may think its lease unlimited, so it first looks for the others.
         unlimited =
                 context.copy.agreed().node(context.self()).lease() == NodeRecord.Lease.UNLIMITED

@@ -35,6 +35,7 @@ public final class ClusterRpc {
     private final ClusterListing listing;
     private final CallMoves moves;
     private final Submissions submissions;
+    private final IdReviews reviews;
     private final WorkflowMembers members;
     private final ClusterStores stores;
 
@@ -64,6 +65,7 @@ public final class ClusterRpc {
         moves = new CallMoves(stores, durable.own(), host.platform().clock());
         requests = new RemoteRequests(cluster, replicated, moves);
         submissions = new Submissions(cluster, durable, requests);
+        reviews = new IdReviews(cluster, durable.own(), replicated, submissions.ids());
         moves.afterHandOver(submissions.ids()::handedOver);
         moves.afterRound(submissions.ids()::review);
         members =
@@ -114,6 +116,10 @@ public final class ClusterRpc {
         return submissions;
     }
 
+    public IdReviews reviews() {
+        return reviews;
+    }
+
     public WorkflowMembers members() {
         return members;
     }
@@ -121,6 +127,7 @@ public final class ClusterRpc {
     /** Sets the registry that marks the nodes with workflows. */
     public void markIn(Registry registry) {
         submissions.ids().mark.storeIn(registry);
+        reviews.follow(registry);
     }
 
     public ClusterListing listing() {

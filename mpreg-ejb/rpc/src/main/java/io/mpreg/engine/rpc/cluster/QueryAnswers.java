@@ -7,6 +7,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.peer.SentSignal;
 import io.mpreg.engine.rpc.peer.SignalAddress;
+import io.mpreg.engine.rpc.peer.WorkflowCopy;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.wire.Fields;
@@ -97,6 +98,12 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
                     now(durable.keepsEarlier(SentSignal.of(query.detail()), by) ? YES : NO);
             case KEPT_SIGNAL ->
                     now(durable.hurrySignals(new SignalAddress(id, query.detail())) ? YES : NO);
+            case COPY ->
+                    durable.meet(
+                                    WorkflowCopy.FORM.fromBytes(
+                                            query.detail().getBytes(StandardCharsets.UTF_8)))
+                            .thenCompose(rival -> now(Map.of("rival", rival.name())));
+            case OPEN_IDS -> now(Map.of("ids", durable.openIdsAfter(query.detail())));
             case TAKE_OVER -> now(durable.has(id) ? YES : NO);
             case STORED ->
                     durable.repeat(id, query.detail(), caller)

@@ -185,7 +185,7 @@ public final class RemoteRequests {
     }
 
     /** Throws if there are nodes that may have a request, and have not answered. */
-    private static void requireNone(String requestId, List<String> holders) {
+    static void requireNone(String requestId, List<String> holders) {
         if (!holders.isEmpty()) {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE,

@@ -62,6 +62,10 @@ record RequestQuery(Kind kind, String id, Caller caller, String detail) {
          * the level 0.5.
          */
         KEPT_SIGNAL,
+        /** Compares a workflow with the copy in the detail. It needs the level 0.5. */
+        COPY,
+        /** The ids of open workflows after the one in the detail. It needs the level 0.5. */
+        OPEN_IDS,
         /** Stores the request in the detail, if the node has its listener. */
         TAKE_OVER
     }

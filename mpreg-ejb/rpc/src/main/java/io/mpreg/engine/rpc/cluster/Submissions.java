@@ -9,11 +9,8 @@ import io.mpreg.engine.rpc.cluster.RequestQuery.Kind;
 import io.mpreg.engine.rpc.durable.CallDraft;
 import io.mpreg.engine.rpc.durable.CallStore;
 import io.mpreg.engine.rpc.durable.KeptCalls;
-import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.peer.SignalAddress;
-import io.mpreg.engine.rpc.peer.WorkflowPeers;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.rpc.WorkflowForms;
 import io.mpreg.wire.rpc.WorkflowOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -23,9 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
-import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Stores a workflow with a chosen id once in the cluster. A node claims the id, and asks all
@@ -233,63 +228,10 @@ public final class Submissions {
                 .thenCompose(nodes -> others.requireNoneUnlessReplicated(query, nodes));
     }
 
-    /** Answers {@link WorkflowPeers#laterRun}. */
-    public CompletableFuture<Optional<String>> laterRun(String id, Supplier<StoredCall> stored) {
-        CompletableFuture<Optional<String>> found =
-                CompletableFuture.completedFuture(Optional.empty());
-        for (Member member : cluster.members()) {
-            if (!member.equals(cluster.self()) && ids.isKnownToHave(member.node(), id)) {
-                found =
-                        found.thenComposeAsync(
-                                        earlier ->
-                                                earlier.isPresent()
-                                                        ? CompletableFuture.completedFuture(earlier)
-                                                        : hasLater(member, stored.get())
-                                                                .thenApply(
-                                                                        has ->
-                                                                                Optional.of(
-                                                                                                member
-                                                                                                        .node())
-                                                                                        .filter(
-                                                                                                any ->
-                                                                                                        has)),
-                                        workers)
-                                .exceptionally(unknown -> Optional.empty());
-            }
-        }
-        return found;
-    }
-
-    /* A workflow that has moved keeps its time, and one with other steps fails the first question. */
-    private CompletableFuture<Boolean> hasLater(Member member, StoredCall own) {
-        if (!WorkflowOptions.has(own.request(), EditionOption.STRICT_IDS)
-                || WorkflowFunctions.serves(own.origin().kind())) {
-            return CompletableFuture.completedFuture(false);
-        }
-        BiFunction<Kind, String, CompletableFuture<Fields>> ask =
-                (kind, detail) ->
-                        cluster.questions()
-                                .ask(
-                                        member,
-                                        RequestQuery.OWN,
-                                        new RequestQuery(
-                                                kind, own.requestId(), own.caller(), detail));
-        return ask.apply(Kind.STORED, own.digest())
-                .thenCompose(same -> ask.apply(Kind.STATUS, ""))
-                .thenApply(
-                        status ->
-                                !status.fields().isEmpty()
-                                        && WorkflowForms.INFO
-                                                        .read(status)
-                                                        .submittedAt()
-                                                        .toEpochMilli()
-                                                > own.since());
-    }
-
     /** Answers a question of another node, which may concern a submission. */
     CompletableFuture<Fields> answer(Member from, RequestQuery query, QueryAnswers answers) {
         return switch (query.kind()) {
-            case STORED ->
+            case STORED, COPY ->
                     whenDecided(query.id(), from).thenCompose(any -> answers.answer(from, query));
             case TAKE_OVER ->
                     answers.answer(from, query)

@@ -18,10 +18,12 @@ import io.mpreg.engine.rpc.history.WorkflowListing;
 import io.mpreg.engine.rpc.peer.MoveStep;
 import io.mpreg.engine.rpc.peer.SentSignal;
 import io.mpreg.engine.rpc.peer.SignalAddress;
+import io.mpreg.engine.rpc.peer.WorkflowCopy;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.SavedRequest;
+import io.mpreg.engine.rpc.workflow.Copies;
 import io.mpreg.engine.rpc.workflow.OutgoingMoves;
 import io.mpreg.engine.rpc.workflow.Workflows;
 import io.mpreg.engine.time.Scheduler;
@@ -30,6 +32,7 @@ import io.mpreg.wire.rpc.EncodedDecision;
 import io.mpreg.wire.rpc.WorkflowForms;
 import java.lang.System.Logger;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -137,7 +140,8 @@ public final class QueuedCalls implements CallStore {
                             services.workflows(),
                             records,
                             services.topics().apply(queue.name),
-                            queue.clock);
+                            queue.clock,
+                            queue.name.equals(CallQueue.OWN));
         }
         return opening;
     }
@@ -200,6 +204,38 @@ public final class QueuedCalls implements CallStore {
     /** Returns the moves of the requests, once these have been read. */
     public Optional<OutgoingMoves> outgoing() {
         return Optional.ofNullable(workflows).map(Workflows::outgoing);
+    }
+
+    /** Returns the comparison with other stores; empty if this one has never had a workflow. */
+    public Optional<Copies> copies() {
+        return ifOpen(open -> Optional.of(open.copies()), Optional.empty());
+    }
+
+    /**
+     * Answers the copy of another store. It fails for a workflow that has just left, which the
+     * asking node may have missed.
+     */
+    public CompletableFuture<WorkflowCopy.Rival> meet(WorkflowCopy other) {
+        return askIfOpen(open -> open.copies().meet(other), WorkflowCopy.Rival.NONE)
+                .thenApply(
+                        rival -> {
+                            if (closed
+                                    || (rival == WorkflowCopy.Rival.NONE
+                                            && destination(other.id()).isPresent())) {
+                                throw MpregException.of(
+                                        ErrorCode.UNAVAILABLE,
+                                        "its copies are compared when the other one has moved");
+                            }
+                            return rival;
+                        });
+    }
+
+    public List<String> openIdsAfter(String last) {
+        List<String> page = ifOpen(open -> open.copies().openIdsAfter(last), List.of());
+        if (closed) {
+            throw OpenRequests.stopping();
+        }
+        return page;
     }
 
     /** Reads some requests for a backup. */

@@ -1,13 +1,12 @@
 package io.mpreg.engine.rpc.peer;
 
 import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.engine.cluster.spi.Belonging;
 import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.provider.LateValues;
 import io.mpreg.engine.rpc.provider.StepQuery;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /**
  * The providers and workflows of the whole cluster, as a workflow needs them.
@@ -35,12 +34,13 @@ public interface WorkflowPeers {
      */
     CompletableFuture<Optional<String>> keptSignal(SignalAddress address, boolean strict);
 
+    Belonging belonging();
+
     /**
-     * Yields a member at which a workflow of this node was submitted again later. It never fails.
-     *
-     * @param stored reads the workflow, which is seldom needed
+     * Returns the stamp of the review of ids that this node owes since it was forgotten; 0 for
+     * none.
      */
-    CompletableFuture<Optional<String>> laterRun(String id, Supplier<StoredCall> stored);
+    long idReview();
 
     /** Stores a signal as a dead letter. */
     CompletableFuture<?> bury(SentSignal signal, String reason);

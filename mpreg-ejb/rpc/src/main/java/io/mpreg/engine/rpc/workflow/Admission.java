@@ -158,6 +158,7 @@ final class Admission {
                 signals.remove(resident.signal.line(), resident);
             }
             services.expectations().forget(resident);
+            store.guard.forget(resident);
             resident.removeFrom(services.fit().remaining());
             services.counts().mark(resident, Optional.empty());
             if (resident.limits != null) {

@@ -131,7 +131,7 @@ final class Endings {
         Pending end = new Pending(resident, announcement);
         if (call.request().onEnd().isEmpty() && call.publication().isEmpty()) {
             remove(end);
-        } else if (turns.tryTake()) {
+        } else if (store.guard.trouble(resident).isEmpty() && turns.tryTake()) {
             pending.put(resident.id, end);
             announce(end, () -> send(end, call, result.json()));
         } else {
@@ -153,7 +153,8 @@ final class Endings {
 
     private void resume(Pending end) {
         pending.put(end.resident.id, end);
-        if (store.postpones(end.resident, () -> resume(end))) {
+        if (store.postpones(end.resident, () -> resume(end))
+                || store.guard.holds(end.resident, () -> resume(end))) {
             return;
         }
         turns.take(
@@ -323,6 +324,15 @@ final class Endings {
         if (endPause(end)) {
             remove(end);
         }
+        return end.removed;
+    }
+
+    /** Removes an end that is held back, with its result; completes when that is durable. */
+    CompletableFuture<?> withdraw(String requestId) {
+        Pending end =
+                Optional.ofNullable(pending.get(requestId)).orElseThrow(OpenRequests::stopping);
+        remove(end);
+        results.find(requestId).ifPresent(results::remove);
         return end.removed;
     }
 

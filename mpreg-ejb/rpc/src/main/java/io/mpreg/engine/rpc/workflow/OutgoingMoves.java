@@ -200,6 +200,10 @@ public final class OutgoingMoves {
      * @param targets gives the store for each; empty once they are to stay
      */
     public CompletableFuture<?> moveAll(Stores stores, Supplier<Optional<String>> targets) {
+        if (store.guard.review() != 0) {
+            // A copy would escape its review.
+            return DONE;
+        }
         return each(
                         open.all().stream()
                                 .sorted(Comparator.comparingLong(one -> one.since))
@@ -244,51 +248,8 @@ public final class OutgoingMoves {
                                                         .orElse(DONE)));
     }
 
-    /**
-     * Removes those of some workflows that were submitted again at another node, as is possible
-     * after an operator has given this node up. That run repeats their steps with the same keys,
-     * and replaces them. The future never fails.
-     */
-    CompletableFuture<?> yieldToLaterRuns(List<WorkflowHandle> recovered) {
-        return each(
-                recovered,
-                resident ->
-                        store.services
-                                .peers()
-                                .thenCompose(
-                                        peers ->
-                                                peers.laterRun(
-                                                        resident.id,
-                                                        () -> store.request(resident.ref)))
-                                .thenCompose(
-                                        node ->
-                                                node.isEmpty() || resident.halt != null
-                                                        ? DONE
-                                                        : activations.ask(
-                                                                resident,
-                                                                workflow -> {
-                                                                    store.services
-                                                                            .counts()
-                                                                            .warn(
-                                                                                    resident.id,
-                                                                                    "is dropped here, because it was submitted again at node '"
-                                                                                            + node
-                                                                                                    .get()
-                                                                                            + "' while this node was forgotten");
-                                                                    return leave(
-                                                                                    resident,
-                                                                                    node.get())
-                                                                            .thenApply(
-                                                                                    removed ->
-                                                                                            true);
-                                                                },
-                                                                true)));
-    }
-
     /** Removes a workflow that another store has; the future completes when that is durable. */
-    private CompletableFuture<?> leave(WorkflowHandle resident, String to) {
-        left.put(resident.id, new Fact.Departure(store.now(), to));
-        moved.incrementAndGet();
+    CompletableFuture<?> remove(WorkflowHandle resident) {
         resident.moved = true;
         CompletableFuture<?> removed = store.records.remove(resident.ref);
         Arrays.stream(resident.facts()).forEach(store::discard);
@@ -542,7 +503,9 @@ public final class OutgoingMoves {
 
         private CompletableFuture<Boolean> remove() {
             Departure departure = inDoubt.remove(resident);
-            CompletableFuture<?> removed = leave(resident, to);
+            left.put(resident.id, new Fact.Departure(store.now(), to));
+            moved.incrementAndGet();
+            CompletableFuture<?> removed = OutgoingMoves.this.remove(resident);
             return departure == null
                     ? DONE
                     : removed.thenComposeAsync(

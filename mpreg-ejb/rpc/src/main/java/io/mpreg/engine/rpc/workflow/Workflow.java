@@ -22,6 +22,7 @@ import io.mpreg.engine.rpc.history.Verdicts;
 import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.history.WorkflowView;
 import io.mpreg.engine.rpc.peer.SentSignal;
+import io.mpreg.engine.rpc.peer.WorkflowCopy;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.wire.rpc.TriggeredCalls;
 import java.util.List;
@@ -155,6 +156,12 @@ final class Workflow implements WorkflowView.Present {
         if (resident.halt != null) {
             return wakeAt;
         }
+        if (!finishing && store.guard.holds(resident, wakeUp(all, resident))) {
+            if (starts.isTakenOver()) {
+                starts.withdrawUnused();
+            }
+            return wakeAt;
+        }
         if (!finishing) {
             calls.report();
             boolean mayStart = starts.takeOver(verdicts, now);
@@ -179,12 +186,18 @@ final class Workflow implements WorkflowView.Present {
         return wakeAt;
     }
 
+    /* It is static, so that a hold does not keep the history on the heap. */
+    private static Runnable wakeUp(Shared all, WorkflowHandle resident) {
+        return () -> all.lineUp.accept(resident);
+    }
+
     private Optional<WorkflowView.Trouble> trouble(long now) {
         return writer.trouble()
                 .map(
                         reason ->
                                 new WorkflowView.Trouble(
                                         reason, "it goes on when the node can write again"))
+                .or(() -> store.guard.trouble(resident).filter(any -> resident.stuck))
                 .or(() -> view.trouble(now))
                 .or(
                         () ->
@@ -402,6 +415,31 @@ final class Workflow implements WorkflowView.Present {
         return idle;
     }
 
+    /** Returns its {@link WorkflowCopy#progress}. */
+    long progress() {
+        return history.stop() != null
+                ? WorkflowCopy.STOPPING
+                : WorkflowCopy.progressOf(
+                        graph.events().stream()
+                                .mapToLong(event -> history.arrivals(event.index()).size())
+                                .sum(),
+                        history.ended().size());
+    }
+
+    /** Returns the state of each step and compensation, for the log. */
+    List<String> course() {
+        return view.steps(store.now(resident)).stream()
+                .map(
+                        step ->
+                                step.name()
+                                        + " "
+                                        + step.call().state()
+                                        + step.compensation()
+                                                .map(undo -> " (undo " + undo.state() + ")")
+                                                .orElse(""))
+                .toList();
+    }
+
     void suspend() {
         resident.countIn(store.services.fit().remaining(), history);
         calls.suspend();
@@ -450,6 +488,11 @@ final class Workflow implements WorkflowView.Present {
                         info,
                         call.stored().correlationId(),
                         writer.trouble()
+                                .or(
+                                        () ->
+                                                store.guard
+                                                        .trouble(resident)
+                                                        .map(WorkflowView.Trouble::text))
                                 .or(() -> arrivals.trouble(store.now(resident)))
                                 .orElseGet(view::reason),
                         Previews.withResults(view.steps(store.now(resident)), this::valueOf));

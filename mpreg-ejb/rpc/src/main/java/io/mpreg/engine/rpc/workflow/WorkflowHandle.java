@@ -44,6 +44,9 @@ final class WorkflowHandle {
     /** Whether a function has triggered it, by publishing a message. */
     final boolean chained;
 
+    /** Whether it is undone only on purpose. */
+    final boolean onPurpose;
+
     /** The size of the request's record. */
     final int size;
 
@@ -130,6 +133,7 @@ final class WorkflowHandle {
         this.signal = CarriedSignal.of(call);
         this.priority = call.request().priority();
         this.chained = TriggeredCalls.continuesChain(call.request());
+        this.onPurpose = call.undoesOnPurpose();
         this.size = call.payload().size();
     }
 

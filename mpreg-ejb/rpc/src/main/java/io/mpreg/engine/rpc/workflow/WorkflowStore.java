@@ -14,7 +14,6 @@ import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +33,7 @@ final class WorkflowStore {
 
     final WorkflowServices services;
     final RecordQueue records;
+    final IdGuard guard;
 
     private final LongSupplier clock;
 
@@ -42,16 +42,13 @@ final class WorkflowStore {
 
     private final Set<WorkflowHandle> postponed = ConcurrentHashMap.newKeySet();
 
-    /** The check for which the workflows of an earlier start wait. */
-    private volatile CompletableFuture<?> startCheck = CompletableFuture.completedFuture(true);
-
-    private volatile long startedAt;
     private volatile boolean closed;
 
-    WorkflowStore(WorkflowServices services, RecordQueue records, LongSupplier clock) {
+    WorkflowStore(WorkflowServices services, RecordQueue records, LongSupplier clock, boolean own) {
         this.services = services;
         this.records = records;
         this.clock = clock;
+        this.guard = new IdGuard(services, own, clock);
     }
 
     /** Returns the time by which requests age, in milliseconds since 1970. */
@@ -67,17 +64,8 @@ final class WorkflowStore {
     /** Returns whether a request is held back, and then runs an action at the end of the hold. */
     boolean postpones(WorkflowHandle resident, Runnable afterwards) {
         RecordQueue.Quarantine hold =
-                records.quarantine(resident.since + resident.shift)
-                        .or(
-                                () ->
-                                        startCheck.isDone()
-                                                        || resident.since + resident.shift
-                                                                >= startedAt
-                                                ? Optional.empty()
-                                                : Optional.of(
-                                                        new RecordQueue.Quarantine(
-                                                                Optional.empty(), startCheck)))
-                        .orElse(null);
+                records.quarantine(resident.since + resident.shift).orElse(null);
+
         if (hold != null) {
             services.counts().mark(resident, hold.reason());
             if (hold.reason().isPresent()) {
@@ -94,12 +82,6 @@ final class WorkflowStore {
             }
         }
         return hold != null;
-    }
-
-    /** Holds back the workflows so far until the end of a check, which must not fail. */
-    void postponeUntil(CompletableFuture<?> check) {
-        startedAt = now();
-        startCheck = check;
     }
 
     Origin origin(Origin wanted) {

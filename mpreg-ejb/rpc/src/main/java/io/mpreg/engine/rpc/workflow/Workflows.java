@@ -65,6 +65,7 @@ public final class Workflows {
     private final WorkflowQueries queries;
     private final OutgoingMoves outgoing;
     private final IncomingMoves incoming;
+    private final Copies copies;
     private final WorkflowCounts.Store served;
     private final Object submissions = new Object();
 
@@ -77,14 +78,16 @@ public final class Workflows {
      * Creates the requests of a store, which do nothing until {@link #open}.
      *
      * @param clock the time by which they age, in milliseconds since 1970
+     * @param own false for the replicated store
      */
     public Workflows(
             WorkflowServices services,
             RecordQueue records,
             AwaitedTopics topics,
-            LongSupplier clock) {
+            LongSupplier clock,
+            boolean own) {
         this.services = services;
-        store = new WorkflowStore(services, records, clock);
+        store = new WorkflowStore(services, records, clock, own);
         results = new ResultIndex(store, this::isOpen);
         open = new Admission(store, results);
         watches = new Watches(topics, services, clock, store::onWorker);
@@ -93,11 +96,32 @@ public final class Workflows {
         queries = new WorkflowQueries(open, results, activations);
         outgoing = new OutgoingMoves(open, results, activations, this::gone);
         incoming = new IncomingMoves(open, results, activations, submissions, this::refuse);
+        copies =
+                new Copies(
+                        services.host().node().node(),
+                        store.guard,
+                        open,
+                        results,
+                        this::inTurn,
+                        this::drop);
         served = new WorkflowCounts.Store(open.all(), this::announceStop);
     }
 
     private boolean isOpen(String id) {
         return open.find(id) != null;
+    }
+
+    private <T> CompletableFuture<Optional<T>> inTurn(
+            WorkflowHandle resident, Function<Workflow, CompletableFuture<Optional<T>>> question) {
+        return activations.ask(resident, question, Optional.empty());
+    }
+
+    private CompletableFuture<?> drop(WorkflowHandle copy) {
+        return copy.state.isFinal() ? endings.withdraw(copy.id) : outgoing.remove(copy);
+    }
+
+    public Copies copies() {
+        return copies;
     }
 
     public ResultArchive archive() {
@@ -157,18 +181,7 @@ public final class Workflows {
         reading.receipts.forEach(incoming::recover);
         List<WorkflowHandle> unfinished =
                 found.stream().filter(one -> !ended.containsKey(one)).toList();
-        store.records
-                .quarantine(Long.MIN_VALUE)
-                .filter(hold -> hold.reason().isEmpty())
-                .ifPresent(
-                        joining ->
-                                store.postponeUntil(
-                                        joining.end()
-                                                .toCompletableFuture()
-                                                .thenCompose(
-                                                        joined ->
-                                                                outgoing.yieldToLaterRuns(
-                                                                        unfinished))));
+
         CompletableFuture<Void> listening = Futures.forAll(unfinished, activations::recover);
         results.pinOnly(
                 ended.keySet().stream().map(resident -> resident.id).collect(Collectors.toSet()));
@@ -328,7 +341,7 @@ public final class Workflows {
         return decide(
                         id,
                         by,
-                        () -> retries && outgoing.takeBack(id, forgotten),
+                        () -> retries && (outgoing.takeBack(id, forgotten) || copies.allow(id)),
                         decisions -> decisions.take(decision),
                         ended -> CompletableFuture.completedFuture(retries && endings.retry(ended)))
                 .thenCompose(
@@ -388,7 +401,9 @@ public final class Workflows {
                     "the signal does not fit into a record; see mpreg.journal.segment-size");
         }
         CompletableFuture<Boolean> taken =
-                resident == null || keepsEarlier(signal, by)
+                resident == null
+                                || store.guard.doubt(resident).isPresent()
+                                || keepsEarlier(signal, by)
                         ? CompletableFuture.completedFuture(false)
                         : activations.ask(resident, workflow -> workflow.signal(signal, by), false);
         return taken.thenApplyAsync(
