@@ -58,12 +58,8 @@ public class WorkflowGuideTest {
     static class Carrier {
         final List<String> calls = new CopyOnWriteArrayList<>();
 
-        boolean serves(String town) {
-            return town.equals("Bath");
-        }
-
-        void book(Slot slot, String key) {
-            calls.add("book " + slot.van() + " as " + key);
+        boolean book(String town, Slot slot, String key) {
+            return town.equals("Bath") && calls.add("book " + slot.van() + " as " + key);
         }
     }
 
@@ -89,10 +85,9 @@ public class WorkflowGuideTest {
 
         @Override
         public void ship(Order order, Slot slot, Payment payment) {
-            if (!carrier.serves(order.town())) {
+            if (!carrier.book(order.town(), slot, CurrentCall.context().idempotencyKey())) {
                 throw new MpregRefusalException("NoRoute", "No van goes there.");
             }
-            carrier.book(slot, CurrentCall.context().idempotencyKey());
         }
     }
 

@@ -186,6 +186,9 @@ class StepCourseTest {
         RpcResult result = ended(WorkflowState.COMPENSATED);
         assertThat(result.stepsUnknown()).isEmpty();
         assertThat(ResultForm.withState(result)).containsEntry("stepsDone", List.of("mail"));
+        assertThat(now(rpc().reportAsync("r")).orElseThrow().status().reason())
+                .endsWith(
+                        "no funds; this refusal also answers for an earlier try that was in doubt");
     }
 
     @Test

@@ -200,11 +200,38 @@ public final class WorkflowView {
         Fact.Outcome failed = history.firstFailure();
         if (stop != null && history.isUndone()) {
             return stop.command().map(name -> "step '" + name + "': ").orElse("")
-                    + text(stop.error());
+                    + text(stop.error())
+                    + stop.command()
+                            .map(history.graph.indexes()::get)
+                            .map(this::settledDoubt)
+                            .orElse("");
         }
         return failed == null
                 ? ""
-                : name(failed.call()) + ": " + failed.error().map(WorkflowView::text).orElse("");
+                : name(failed.call())
+                        + ": "
+                        + failed.error().map(WorkflowView::text).orElse("")
+                        + settledDoubt(failed.call());
+    }
+
+    /* Only the function knows whether its refusal has taken the earlier tries into account. */
+    private String settledDoubt(int call) {
+        Fact.Pause pause = history.pause(call);
+        Fact.Outcome outcome = history.outcome(call);
+        boolean refused =
+                outcome != null
+                        && outcome.error()
+                                .filter(
+                                        error ->
+                                                error.refusal()
+                                                        && !error.type()
+                                                                .equals(
+                                                                        CommandOutcome.Error
+                                                                                .NOT_DONE))
+                                .isPresent();
+        return history.onPurpose && refused && pause != null && pause.doubt()
+                ? "; this refusal also answers for an earlier try that was in doubt"
+                : "";
     }
 
     public static String text(CommandOutcome.Error error) {
