@@ -11,6 +11,7 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.rpc.MpregServices;
+import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.ApplicationDeclarer;
@@ -37,6 +38,8 @@ public class ChangedStepsTest {
     private static final Signal<Long> APPROVED = Signal.of("approved", Long.class);
 
     public record Claim(String id) {}
+
+    public record Invoice(long row, String note) {}
 
     @MpregService("claims")
     public interface Claims {
@@ -92,6 +95,11 @@ public class ChangedStepsTest {
     static class Failing {
         @MpregFunction("claims.open")
         CompletionStage<Claim> open() {
+            throw new IllegalStateException();
+        }
+
+        @MpregFunction("claims.invoice")
+        Invoice invoice() {
             throw new IllegalStateException();
         }
 
@@ -234,6 +242,30 @@ public class ChangedStepsTest {
                 .hasMessageContaining("returns a text");
         assertThat(rpc.decide(id, Decision.done("open", new Claim("c")))).isTrue();
         assertThat(rpc.decide(id, Decision.done("name", "17"))).isTrue();
+    }
+
+    @Test
+    void theValueOfAVerdictMustHaveTheFieldsOfTheDeclaredResult() {
+        cluster = TestCluster.start(1, Map.of("mpreg.client.compatibility", "0.5"), Failing.class);
+        RpcClient rpc = cluster.client().rpc();
+        String id =
+                rpc.submit(
+                        RpcRequest.of(
+                                Command.of("invoice", "claims.invoice"),
+                                Command.of("ship", "mpreg.echo", Ref.to("invoice")),
+                                Command.of("unused", "claims.invoice")));
+        cluster.advance(Duration.ofSeconds(25));
+
+        assertThatThrownBy(() -> rpc.decide(id, Decision.done("invoice", new Claim("c"))))
+                .hasMessageContaining("returns the fields [note, row], but the value has 'id'");
+        assertThatThrownBy(() -> rpc.decide(id, Decision.done("invoice", Map.of("row", "INV-17"))))
+                .hasMessageContaining("as 'row', but the value has a text");
+        assertThatThrownBy(() -> rpc.decide(id, Decision.done("invoice", Map.of("note", "late"))))
+                .hasMessageContaining("the value lacks 'row'");
+        assertThatThrownBy(() -> rpc.decide(id, Decision.done("invoice", null)))
+                .hasMessageContaining("step 'ship' uses the value");
+        assertThat(rpc.decide(id, Decision.done("invoice", Map.of("row", 17)))).isTrue();
+        assertThat(rpc.decide(id, Decision.done("unused", null))).isTrue();
     }
 
     @Test

@@ -222,7 +222,12 @@ class ApplicationVersionsTest {
                 FunctionSignature.entry(
                         List.of(
                                 new FunctionSignature(
-                                        "pay", "1", List.of(), false, Optional.empty()))));
+                                        "pay",
+                                        "1",
+                                        List.of(),
+                                        false,
+                                        Optional.empty(),
+                                        List.of()))));
 
         assertThat(declare("shop-1.1", "0.5", FunctionSignature.entry(List.of())))
                 .isEqualTo(Map.of("pay", List.of()));

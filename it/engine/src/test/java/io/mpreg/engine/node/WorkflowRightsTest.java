@@ -133,7 +133,12 @@ class WorkflowRightsTest {
                         .map(
                                 name ->
                                         new FunctionSignature(
-                                                name, "1", List.of(), false, Optional.empty()))
+                                                name,
+                                                "1",
+                                                List.of(),
+                                                false,
+                                                Optional.empty(),
+                                                List.of()))
                         .toList();
 
         ((ApplicationDeclarer) bob().schedules())

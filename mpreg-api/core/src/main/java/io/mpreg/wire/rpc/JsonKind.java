@@ -23,6 +23,10 @@ public enum JsonKind {
         this.noun = noun;
     }
 
+    boolean admits(JsonKind given) {
+        return this == ANY || given == ANY || this == given;
+    }
+
     /** Returns the kind of a value without parsing it. */
     public static JsonKind of(Payload value) {
         if (!value.isJson() || value.size() == 0) {

@@ -5,13 +5,16 @@ import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.codec.mapping.ClassModel;
 import io.mpreg.api.codec.mapping.GenericTypes;
 import io.mpreg.api.codec.mapping.MappingRules;
+import io.mpreg.api.codec.mapping.Property;
 import io.mpreg.wire.rpc.FunctionSignature;
 import io.mpreg.wire.rpc.JsonKind;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Type;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 
@@ -28,30 +31,77 @@ final class DeclaredFunctions {
         return FunctionSignature.entry(
                 methods.stream()
                         .filter(FunctionMethod.class::isInstance)
-                        .map(method -> signature((FunctionMethod) method, rules))
+                        .map(method -> describe((FunctionMethod) method, rules))
                         .sorted(
                                 Comparator.comparing(FunctionSignature::function)
                                         .thenComparing(FunctionSignature::version))
                         .toList());
     }
 
+    private static FunctionSignature describe(FunctionMethod method, Optional<MappingRules> rules) {
+        try {
+            return signature(method, rules);
+        } catch (RuntimeException unmappable) {
+            // A type with a broken adapter fails the calls that use it, and not the deployment.
+            return signature(method, Optional.empty());
+        }
+    }
+
     private static FunctionSignature signature(
             FunctionMethod method, Optional<MappingRules> rules) {
+        Type result = awaited(method.signature().method().getGenericReturnType());
         return new FunctionSignature(
                 method.annotation().value(),
                 method.annotation().version(),
                 method.signature().payloads().stream().map(one -> parameter(one, rules)).toList(),
                 method.signature().takesAll(),
-                rules.map(
-                        known ->
-                                result(method.signature().method().getGenericReturnType(), known)));
+                rules.map(known -> result(result, known)),
+                rules.map(known -> fields(result, known)).orElse(List.of()));
+    }
+
+    private static Type awaited(Type declared) {
+        Class<?> raw = MethodSignature.erased(declared);
+        return CompletionStage.class.isAssignableFrom(raw) || Future.class.isAssignableFrom(raw)
+                ? awaited(MethodSignature.argument(declared))
+                : declared;
+    }
+
+    private static List<FunctionSignature.Parameter> fields(Type declared, MappingRules rules) {
+        if (result(declared, rules) != JsonKind.OBJECT) {
+            return List.of();
+        }
+        ClassModel model = rules.model(MethodSignature.erased(declared));
+        if (!model.subtypes().cases().isEmpty() || !model.subtypes().tags().isEmpty()) {
+            return List.of();
+        }
+        Map<String, FunctionSignature.Parameter> fields = new TreeMap<>();
+        model.written()
+                .forEach(
+                        one ->
+                                fields.put(
+                                        one.name(),
+                                        new FunctionSignature.Parameter(
+                                                one.name(), JsonKind.ANY, true)));
+        model.read()
+                .forEach(
+                        one ->
+                                fields.computeIfPresent(
+                                        one.name(), (name, written) -> field(one, rules)));
+        return List.copyOf(fields.values());
+    }
+
+    /* A primitive that is left out would be read as 0. */
+    private static FunctionSignature.Parameter field(Property read, MappingRules rules) {
+        return new FunctionSignature.Parameter(
+                read.name(),
+                read.style().converters().of(read.type()) == null
+                        ? kind(read.type(), rules)
+                        : JsonKind.ANY,
+                !GenericTypes.raw(read.type()).isPrimitive());
     }
 
     private static JsonKind result(Type declared, MappingRules rules) {
         Class<?> raw = MethodSignature.erased(declared);
-        if (CompletionStage.class.isAssignableFrom(raw) || Future.class.isAssignableFrom(raw)) {
-            return result(MethodSignature.argument(declared), rules);
-        }
         Type type = GenericTypes.canonical(declared);
         if (raw == void.class
                 || raw == Void.class

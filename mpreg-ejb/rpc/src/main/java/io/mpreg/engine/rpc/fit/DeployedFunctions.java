@@ -56,16 +56,27 @@ public final class DeployedFunctions {
 
     /** Returns why no method can have returned a value for a call; empty if one may have. */
     public Optional<String> resultMisfit(CommandPlan call, Payload value) {
-        CommandPlan.Requirements wanted = call.requirements();
-        Declared known = declared.get(wanted.function());
-        if (known == null || wanted.cluster().isPresent()) {
-            return Optional.empty();
-        }
-        return known.signatures.stream()
-                .filter(one -> wanted.versions().admits(Version.parse("version", one.version())))
+        return signaturesOf(call).stream()
                 .map(one -> one.resultMisfit(value))
                 .reduce((one, other) -> one.isEmpty() ? one : other)
                 .orElse(Optional.empty());
+    }
+
+    /** Returns whether the method of a call is known to return a value. */
+    public boolean returnsValue(CommandPlan call) {
+        return signaturesOf(call).stream()
+                .anyMatch(one -> one.result().orElse(JsonKind.ANY) != JsonKind.ANY);
+    }
+
+    private List<FunctionSignature> signaturesOf(CommandPlan call) {
+        CommandPlan.Requirements wanted = call.requirements();
+        Declared known = declared.get(wanted.function());
+        if (known == null || wanted.cluster().isPresent()) {
+            return List.of();
+        }
+        return known.signatures.stream()
+                .filter(one -> wanted.versions().admits(Version.parse("version", one.version())))
+                .toList();
     }
 
     /** Returns why no method takes a call of a workflow; empty if one may. */

@@ -85,7 +85,17 @@ record DecisionChecks(History history, Permissions by, DeployedFunctions functio
         LazyJson json = new LazyJson(value);
         for (CommandPlan user : reachedFrom(call)) {
             if (history.outcome(history.graph.commandOf(user).index()) == null) {
-                pathsInto(call, history.edited(user)).forEach(path -> checkField(json, path, user));
+                List<ValuePath> paths = pathsInto(call, history.edited(user));
+                paths.forEach(path -> checkField(json, path, user));
+                if (!paths.isEmpty()
+                        && value.equals(Payload.NULL)
+                        && functions.returnsValue(call)) {
+                    throw MpregRequestException.field(
+                            "payload",
+                            "step '"
+                                    + user.name()
+                                    + "' uses the value, so give one; to pass null, edit the arguments of that step first");
+                }
             }
         }
     }
