@@ -64,6 +64,25 @@ class SendsBehindCommitsTest {
     }
 
     @Test
+    void afterARestartASendFollowsTheCommitButNotTheParkedSendsBehindIt() {
+        lab.at("b").queues().create(QueueSpec.builder("out").maxDepth(1).build());
+        commit(List.of("1", "2"));
+        lab.at("a").queues().send("out", QueueMessage.of("parked").park(true));
+        lab.crash("a");
+        lab.start("a").pass(2_000);
+
+        lab.at("b").queues().purge("out");
+        assertThatThrownBy(() -> lab.at("a").queues().send("out", "early"))
+                .isInstanceOf(MpregLimitException.class);
+        lab.pass(600);
+        assertThat(lab.waiting("b", "out")).containsExactly("2");
+
+        lab.at("b").queues().purge("out");
+        lab.at("a").queues().send("out", "direct");
+        assertThat(lab.waiting("b", "out")).containsExactly("direct");
+    }
+
+    @Test
     void aSendWaitsForTheCommitWhenTheOwnerReturns() {
         lab.create("b", "out", 1);
         lab.crash("b");

@@ -11,6 +11,7 @@ import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.queue.cluster.send.InheritedSend;
 import io.mpreg.engine.queue.cluster.send.ParkedSends;
 import io.mpreg.engine.queue.cluster.send.Parking;
 import io.mpreg.engine.queue.live.AtomicSends;
@@ -29,6 +30,7 @@ import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.transaction.TimeLeft;
 import java.lang.System.Logger;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -88,6 +90,7 @@ public final class DeferredSends {
         private @Nullable LiveQueue queue;
 
         private int taken;
+        private long since;
         private Optional<String> firstSender = Optional.empty();
 
         private Reservation(
@@ -127,6 +130,11 @@ public final class DeferredSends {
         /** Makes it the repetition of a send that a node may have made. */
         public void repeats(String node) {
             firstSender = Optional.of(node);
+        }
+
+        /** Makes it a part of a transaction that began at a time, in milliseconds since 1970. */
+        public void committedSince(long millis) {
+            since = millis;
         }
 
         /** Returns the size of the message in bytes. */
@@ -355,6 +363,16 @@ public final class DeferredSends {
         return placement.parking().unconfirmed(all, ordered);
     }
 
+    /** See {@link ParkedSends#inherited}. */
+    public List<String> inherited() {
+        return placement.parking().inherited();
+    }
+
+    /** See {@link ParkedSends#takeInherited}. */
+    public void takeInherited(String queue, Consumer<Iterator<InheritedSend>> reader) {
+        placement.parking().takeInherited(queue, reader);
+    }
+
     /**
      * Reserves room after a restart, even beyond the limits.
      *
@@ -473,7 +491,8 @@ public final class DeferredSends {
                     Parking.wrap(
                             reservation.additional ? send.asAdditional() : send,
                             reservation.firstSender,
-                            reservation.isForName());
+                            reservation.isForName(),
+                            reservation.since);
         }
         if (reservation.queue == null && send.terms().guarantee() != Guarantee.FIRE_AND_FORGET) {
             queue.writer().countIfFull(send.content().size());

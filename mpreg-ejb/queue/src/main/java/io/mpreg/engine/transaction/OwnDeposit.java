@@ -31,6 +31,9 @@ final class OwnDeposit {
     private volatile boolean stored;
     private boolean asked;
 
+    /** Whether it has to stay until {@link InheritedCommits} has deposited what is still parked. */
+    private boolean inherited;
+
     /** The messages that must have left this node's disk before the deposit goes. */
     private Set<Ulid> messages = Set.of();
 
@@ -99,7 +102,13 @@ final class OwnDeposit {
         return other;
     }
 
-    void claimed() {
+    /** Follows a recovered decision that was stored with the messages. */
+    void sentBeforeStart() {
+        inherited = true;
+        claimed();
+    }
+
+    private void claimed() {
         if (needsClaim()) {
             stage = Stage.CLAIMED;
         }
@@ -120,6 +129,7 @@ final class OwnDeposit {
      */
     void release(Runnable done) {
         if (stage == Stage.CLAIMED
+                && (!inherited || services.store().inherited().isEmpty())
                 && services.store().unconfirmed(() -> messages, Set::of).isEmpty()) {
             stage = Stage.RELEASING;
             var unused =

@@ -5,6 +5,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionWork;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.engine.topic.QueueKind;
 import java.util.ArrayList;
@@ -27,6 +28,9 @@ final class ParkedCommits {
     private final List<byte[]> notes;
     private final Set<Ulid> messages;
     private final TransactionServices services;
+
+    /** A message in the form in which it waits for a queue. */
+    record Copy(String queue, QueueMessage message) {}
 
     private ParkedCommits(
             Ulid id, List<byte[]> notes, Set<Ulid> messages, TransactionServices services) {
@@ -67,50 +71,71 @@ final class ParkedCommits {
         // than the commit's. Flipping this bit leaves the id's timestamp unchanged, so the new id
         // sorts beside the commit's.
         Ulid id = new Ulid(committed.id.high() ^ 1, committed.id.low());
-        Map<QueueMessage, List<DeferredSends.Reservation>> copies =
+        List<Copy> left =
                 replicated.stream()
                         .filter(send -> parked.contains(send.messageId()))
+                        .map(send -> new Copy(send.name(), send.message()))
+                        .toList();
+        return Optional.of(
+                of(
+                        id,
+                        committed.sender,
+                        committed.since,
+                        services.members().self(),
+                        left,
+                        services));
+    }
+
+    /**
+     * Returns some parked messages as a transaction.
+     *
+     * @param since the time from which they age, and by which a takeover orders transactions
+     * @param node the node in whose name they are sent
+     */
+    static ParkedCommits of(
+            Ulid id,
+            Caller sender,
+            long since,
+            String node,
+            List<Copy> parked,
+            TransactionServices services) {
+        Map<QueueMessage, List<String>> copies =
+                parked.stream()
                         .collect(
                                 Collectors.groupingBy(
-                                        DeferredSends.Reservation::message,
+                                        Copy::message,
                                         LinkedHashMap::new,
-                                        Collectors.toList()));
+                                        Collectors.mapping(Copy::queue, Collectors.toList())));
         List<DeferredOperation> sends = new ArrayList<>();
         List<byte[]> notes = new ArrayList<>();
         Map<Ulid, Integer> forms = new HashMap<>();
         copies.forEach(
-                (message, all) -> {
+                (message, queues) -> {
                     // Names and bound queues store one publication in different forms. The first
                     // has the message's id, by which Takeovers finds it parked.
-                    Ulid first = all.get(0).messageId();
+                    Ulid first = message.messageId().orElseThrow();
                     long form = forms.merge(first, 1, Integer::sum) - 1L;
                     DeferredOperation send =
                             new DeferredOperation.Send(
                                     new Ulid(first.high(), first.low() ^ (form << Integer.SIZE)),
-                                    all.get(0).name(),
+                                    queues.get(0),
                                     message);
                     sends.add(send);
                     notes.add(
                             TransactionNotes.prepared(
                                     new TransactionNotes.Prepared(
-                                            id,
-                                            committed.sender,
-                                            committed.since,
-                                            send,
-                                            all.stream()
-                                                    .map(DeferredSends.Reservation::name)
-                                                    .toList())));
+                                            id, sender, since, send, queues)));
                 });
         TransactionHead head =
                 TransactionHead.of(
                         id,
-                        committed.sender,
-                        committed.since,
-                        services.members().self(),
+                        sender,
+                        since,
+                        node,
                         Optional.empty(),
                         new TransactionWork(sends, List.of()));
         notes.addAll(0, TransactionNotes.head(head, List.of(), false));
-        return Optional.of(new ParkedCommits(id, notes, parked, services));
+        return new ParkedCommits(id, notes, forms.keySet(), services);
     }
 
     /** Deposits the messages unless they have left, and returns the failure that needs a retry. */
@@ -123,9 +148,14 @@ final class ParkedCommits {
             return Optional.of(deposits.lackOfLeader());
         }
         try {
-            deposits.store(id, notes)
-                    .ifPresent(stored -> deposits.claim(id, Deposit.Decision.COMMIT));
-            return Optional.empty();
+            // A review removes a deposit whose parts are slow to arrive.
+            boolean committed =
+                    deposits.store(id, notes)
+                            .filter(Deposit::isWhole)
+                            .flatMap(whole -> deposits.claim(id, Deposit.Decision.COMMIT))
+                            .filter(claimed -> claimed.decision() == Deposit.Decision.COMMIT)
+                            .isPresent();
+            return committed ? Optional.empty() : Optional.of(TransactionMessages.underWay(id));
         } catch (MpregException e) {
             return Optional.of(e);
         }

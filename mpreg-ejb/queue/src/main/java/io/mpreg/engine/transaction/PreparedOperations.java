@@ -239,6 +239,7 @@ final class PreparedOperations {
     long store(byte[] decision, long waited, Durability least) {
         long age = countsFromCommit ? 0 : waited;
         operations.removeIf(one -> dropIfExpired(one, age));
+        sends().forEach(send -> send.committedSince(since));
         return services.runner().store(sender, operations, decision, age, least, this::drop);
     }
 

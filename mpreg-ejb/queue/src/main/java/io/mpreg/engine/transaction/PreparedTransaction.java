@@ -385,7 +385,7 @@ final class PreparedTransaction {
         }
         if (step == Step.QUEUED || step == Step.EXECUTED) {
             operations.releaseRoom();
-            deposit.claimed();
+            deposit.sentBeforeStart();
             state = State.QUEUED;
         } else if (step == Step.DEPOSITED) {
             deposit.noted();

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +40,7 @@ final class Takeovers {
     private final TransactionServices services;
     private final OutboxDeliveries outbox;
     private final Deposits deposits;
+    private final InheritedCommits inherited;
     private final String self;
     private final Set<Ulid> adopting = ConcurrentHashMap.newKeySet();
 
@@ -60,6 +62,7 @@ final class Takeovers {
         this.services = services;
         this.outbox = outbox;
         this.deposits = services.deposits().orElseThrow();
+        this.inherited = new InheritedCommits(cluster.self(), table, services);
         this.self = cluster.self().node();
     }
 
@@ -157,6 +160,7 @@ final class Takeovers {
             return;
         }
         depositAll(false);
+        services.store().inherited().forEach(queue -> attempt(() -> inherited.deposit(queue)));
         Map<Ulid, Deposit> known = deposits.known();
         Map<Ulid, Long> since = new TreeMap<>();
         known.forEach(
@@ -241,7 +245,11 @@ final class Takeovers {
         }
         try {
             Deposit deposit = table.find(id).isPresent() ? null : deposits.read(id).orElse(null);
-            if (deposit == null) {
+            // An atomic commit that only sends ends with a restart. Its deposit stays until
+            // InheritedCommits has replaced it.
+            if (deposit == null
+                    || (services.executed().contains(id)
+                            && !services.store().inherited().isEmpty())) {
                 return;
             }
             if (deposit.holder().equals(self)
@@ -264,7 +272,10 @@ final class Takeovers {
      */
     private boolean awaitsParked(Ulid id, List<byte[]> notes) {
         TransactionHead head = TransactionNotes.readHead(ByteBuffer.wrap(notes.get(0)));
-        Set<Ulid> messages = TransactionNotes.operationIds(notes);
+        Set<Ulid> messages =
+                TransactionNotes.operations(notes)
+                        .map(note -> note.operation().id())
+                        .collect(Collectors.toSet());
         if (!head.isBranch() && head.node().equals(self) && isAnyParked(messages)) {
             parked.put(id, messages);
         }

@@ -17,8 +17,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -214,12 +213,11 @@ final class TransactionNotes {
         }
     }
 
-    /** Returns the ids of the operations among some notes. */
-    static Set<Ulid> operationIds(List<byte[]> notes) {
+    /** Returns the operations among some notes. */
+    static Stream<Prepared> operations(List<byte[]> notes) {
         return notes.stream()
                 .filter(note -> note[0] == PREPARED)
-                .map(note -> readPrepared(ByteBuffer.wrap(note).position(1)).operation.id())
-                .collect(Collectors.toSet());
+                .map(note -> readPrepared(ByteBuffer.wrap(note).position(1)));
     }
 
     /** Reads the note of a head from its start. */

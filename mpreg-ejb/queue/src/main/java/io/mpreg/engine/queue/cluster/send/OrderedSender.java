@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.cluster.send;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.queue.QueueInfo;
@@ -236,7 +237,7 @@ public final class OrderedSender implements OrderedSends {
         QueueSend send = item.send();
         return new QueueSend(
                 send.id(),
-                Parking.wrapped(send.content(), new Payload(CONTENT_TYPE, bytes)),
+                Parking.wrapped(send.content(), Headers.NONE, new Payload(CONTENT_TYPE, bytes)),
                 send.terms().guarantee() == Guarantee.EXACTLY_ONCE ? ONCE : DeliveryTerms.PLAIN,
                 true);
     }

@@ -5,13 +5,16 @@ import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.cluster.send.SendForwarder.Round;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.SendOrigin;
+import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.SerialLoop;
@@ -20,12 +23,14 @@ import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +64,9 @@ final class ParkedMessages implements SendForwarder.Route {
     private final ConcurrentLinkedQueue<Flush> flushes = new ConcurrentLinkedQueue<>();
     private volatile long usedAt;
 
+    /** The position behind the commits from before this node's start; 0 once they are taken. */
+    private volatile int inheritedUntil;
+
     /** The position up to which messages enter even a full queue. */
     private volatile long forcedUntil;
 
@@ -84,8 +92,50 @@ final class ParkedMessages implements SendForwarder.Route {
         this.usedAt = context.now();
         this.forwarder = new SendForwarder(queue, loop);
         lastParked.set(size());
-        // The store does not tell the messages of commits from parked sends.
-        lastCommitted.set(size());
+        inheritedUntil = endOfCommits();
+        lastCommitted.set(inheritedUntil);
+    }
+
+    private int endOfCommits() {
+        List<Copy> all = queue.call(state -> QueueContents.oldest(state, Integer.MAX_VALUE));
+        int end = all.size();
+        try {
+            while (end > 0
+                    && queue.read(all.get(end - 1).ref()).headers().get(Parking.COMMIT).isEmpty()) {
+                end--;
+            }
+        } catch (MpregException unreadable) {
+            // The message counts as that of a commit. The forwarder reports it in its turn.
+        }
+        return end;
+    }
+
+    boolean hasInherited() {
+        return forwarder.position() < inheritedUntil && !queue.isFrozen();
+    }
+
+    /** See {@link ParkedSends#takeInherited}. It may throw if a message leaves meanwhile. */
+    void takeInherited(Consumer<Iterator<InheritedSend>> reader) {
+        List<Copy> left =
+                queue.call(
+                        state -> {
+                            int count = (int) Math.max(0, inheritedUntil - forwarder.position());
+                            return count == 0
+                                    ? List.<Copy>of()
+                                    : QueueContents.oldest(state, count);
+                        });
+        reader.accept(left.stream().flatMap(copy -> ofTransaction(copy).stream()).iterator());
+        inheritedUntil = 0;
+    }
+
+    private Optional<InheritedSend> ofTransaction(Copy copy) {
+        MessageContent content = queue.read(copy.ref());
+        SendBatch.Item item = WrappedSend.in(queue.name(), content).item();
+        return content.headers()
+                .get(Parking.COMMIT)
+                .map(Long::parseLong)
+                .filter(since -> since != 0 && item.send().deadReason().isEmpty())
+                .map(since -> new InheritedSend(item.send(), since, item.firstSender()));
     }
 
     void wake() {
@@ -250,18 +300,30 @@ final class ParkedMessages implements SendForwarder.Route {
 
     @Override
     public CompletableFuture<List<SendOutcome>> offer(String name, List<SendBatch.Item> oldest) {
-        Member owner = parking.directory.locate(target).owner();
+        QueueLocation location = parking.directory.locate(target);
+        Member owner = location.owner();
         if (owner == null) {
             return CompletableFuture.completedFuture(List.of(SendOutcome.NOT_TAKEN));
         }
+        // A commit that stays parked has a deposit. If the cluster has forgotten this node for a
+        // while, another one has sent those messages in its name.
+        long deposited =
+                location.replicated()
+                                && context.cluster().releaseGate().hasReached(ReleaseLevel.V0_5)
+                        ? lastCommitted.get() - forwarder.position()
+                        : 0;
         List<SendBatch.Item> items = new ArrayList<>(oldest.size());
         for (SendBatch.Item item : oldest) {
             QueueSend send = blocksAdditional ? item.send().asAdditional() : item.send();
+            Optional<String> firstSender = item.firstSender();
+            if (firstSender.isEmpty() && items.size() < deposited && send.deadReason().isEmpty()) {
+                firstSender = Optional.of(context.cluster().self().node());
+            }
             items.add(
                     new SendBatch.Item(
                             send,
                             item.repeat(),
-                            item.firstSender(),
+                            firstSender,
                             (forwarder.position() + items.size() < forcedUntil
                                             || (item.forced()
                                                     && parking.carrier.full.areAnnounced()))

@@ -2,10 +2,12 @@ package io.mpreg.engine.queue.cluster.send;
 
 import io.mpreg.api.Ulid;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -57,6 +59,19 @@ public interface ParkedSends {
     default Map<Ulid, String> unconfirmed(Supplier<Set<Ulid>> all, Supplier<Set<Ulid>> ordered) {
         return Map.of();
     }
+
+    /**
+     * Returns the queues that are or may be replicated, and for which commits from before this
+     * node's start wait and were not {@linkplain #takeInherited taken}.
+     */
+    default List<String> inherited() {
+        return List.of();
+    }
+
+    /**
+     * Passes the messages of those commits to a reader in order. They are taken unless it throws.
+     */
+    default void takeInherited(String target, Consumer<Iterator<InheritedSend>> reader) {}
 
     /**
      * Gives the messages to their queues, even to full ones, because the node leaves. It blocks for

@@ -28,6 +28,7 @@ import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -47,6 +49,9 @@ import java.util.function.Supplier;
  * <p><b>Threads.</b> Thread-safe. Its lock guards the creation and deletion of parking queues.
  */
 public final class Parking implements ParkedSends {
+    /** The header of a parked message that a commit has stored, with the value of {@code since}. */
+    static final String COMMIT = "commit";
+
     private static final String CONTENT_TYPE = "application/vnd.mpreg.parked";
     private static final Duration HAND_OVER_TIME = Duration.ofSeconds(2);
 
@@ -76,28 +81,35 @@ public final class Parking implements ParkedSends {
     }
 
     /**
-     * Returns a send in the form in which a parking queue stores it.
+     * Returns the send of a commit in the form in which a parking queue stores it.
      *
      * @param firstSender the node that may have sent it already
      * @param admitted true if even a full queue takes it
+     * @param since the start of its transaction; 0 for the row of an outbox, which needs no deposit
      */
-    public static QueueSend wrap(QueueSend send, Optional<String> firstSender, boolean admitted) {
-        return wrap(new SendBatch.Item(send, firstSender.isPresent(), firstSender, admitted));
+    public static QueueSend wrap(
+            QueueSend send, Optional<String> firstSender, boolean admitted, long since) {
+        return wrap(
+                new SendBatch.Item(send, firstSender.isPresent(), firstSender, admitted),
+                Headers.of(COMMIT, Long.toString(since)));
     }
 
-    private static QueueSend wrap(SendBatch.Item item) {
+    private static QueueSend wrap(SendBatch.Item item, Headers marks) {
         Payload bytes = new Payload(CONTENT_TYPE, BinaryWriter.record(item::write));
         return new QueueSend(
-                item.send().id(), wrapped(item.send().content(), bytes), DeliveryTerms.PLAIN, true);
+                item.send().id(),
+                wrapped(item.send().content(), marks, bytes),
+                DeliveryTerms.PLAIN,
+                true);
     }
 
     /** Returns the content of a message that holds another, on the same timeline. */
-    static MessageContent wrapped(MessageContent content, Payload bytes) {
+    static MessageContent wrapped(MessageContent content, Headers marks, Payload bytes) {
         Headers headers =
                 content.headers()
                         .correlationId()
-                        .map(id -> Headers.of(Headers.CORRELATION_ID, id))
-                        .orElse(Headers.NONE);
+                        .map(id -> marks.with(Headers.CORRELATION_ID, id))
+                        .orElse(marks);
         return new MessageContent(Optional.empty(), headers, bytes);
     }
 
@@ -166,11 +178,7 @@ public final class Parking implements ParkedSends {
         byTarget.forEach(
                 (target, parked) -> {
                     if (parked.size() > 0) {
-                        QueueLocation location = directory.locate(target);
-                        boolean replicated =
-                                location.replicated()
-                                        || location.state() == QueueLocation.State.UNKNOWN;
-                        Set<Ulid> wanted = (replicated ? all : ordered).get();
+                        Set<Ulid> wanted = (mayBeReplicated(target) ? all : ordered).get();
                         if (wanted.isEmpty()) {
                             return;
                         }
@@ -181,6 +189,25 @@ public final class Parking implements ParkedSends {
                     }
                 });
         return found;
+    }
+
+    private boolean mayBeReplicated(String target) {
+        QueueLocation location = directory.locate(target);
+        return location.replicated() || location.state() == QueueLocation.State.UNKNOWN;
+    }
+
+    @Override
+    public List<String> inherited() {
+        return byTarget.entrySet().stream()
+                .filter(one -> one.getValue().hasInherited())
+                .map(Map.Entry::getKey)
+                .filter(this::mayBeReplicated)
+                .toList();
+    }
+
+    @Override
+    public void takeInherited(String target, Consumer<Iterator<InheritedSend>> reader) {
+        Optional.ofNullable(byTarget.get(target)).ifPresent(parked -> parked.takeInherited(reader));
     }
 
     @Override
@@ -228,7 +255,7 @@ public final class Parking implements ParkedSends {
 
     CompletableFuture<SendReceipt> park(String target, SendBatch.Item item) {
         try {
-            return pin(target).add(wrap(item));
+            return pin(target).add(wrap(item, Headers.NONE));
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         }

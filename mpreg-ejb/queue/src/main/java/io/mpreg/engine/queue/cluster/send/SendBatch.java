@@ -31,7 +31,8 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
      * A send.
      *
      * @param repeat true if an earlier attempt may have stored it
-     * @param firstSender the node that has made that attempt, if it may be another one
+     * @param firstSender the node that has made that attempt, if it may be another one. Without
+     *     {@code repeat}, the replicas look for such an attempt only once the queue has room
      * @param forced true if even a full queue takes it: it is an admitted copy of a fan-out, or it
      *     is confirmed and its node leaves
      */

@@ -99,7 +99,12 @@ final class SendIntake {
                 continue;
             }
             try {
-                SendOrigin origin = item.repeat() ? repeatedBy(item) : first;
+                boolean deposited = replicated && !item.repeat() && item.firstSender().isPresent();
+                if (deposited && !item.forced()) {
+                    // It is written as a repeat, which no limit refuses.
+                    queue.writer().checkRoom(item.send());
+                }
+                SendOrigin origin = item.repeat() || deposited ? repeatedBy(item) : first;
                 CompletableFuture<SendReceipt> written =
                         item.forced()
                                 ? item.send().writeBeyondLimits(queue, origin)
