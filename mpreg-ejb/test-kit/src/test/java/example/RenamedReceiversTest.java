@@ -2,7 +2,6 @@ package example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregLimitException;
@@ -19,6 +18,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SharedSubscription;
 import io.mpreg.api.topic.SubscriptionOptions;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.test.ClusterNode;
@@ -84,6 +84,8 @@ class RenamedReceiversTest {
         }
     }
 
+    private final DeferredOperations deferred =
+            new DeferredOperations(Codecs.plain(), Clock.systemUTC());
     private TestCluster cluster;
 
     private void start(int nodes, String edition, String replicas) {
@@ -124,6 +126,12 @@ class RenamedReceiversTest {
             cluster.client().queues().send("orders", number);
             cluster.advance(Duration.ofSeconds(1));
         }
+    }
+
+    private void commit(ClusterNode node, DeferredOperation... operations) {
+        node.client()
+                .transactions()
+                .execute(deferred.nextId(), new TransactionWork(List.of(operations), List.of()));
     }
 
     private List<Alert> orphans() {
@@ -269,7 +277,8 @@ class RenamedReceiversTest {
 
         send(0, 3);
         cluster.client().queues().bind(QueueBinding.of("orders", "placed"));
-        DeferredOperations deferred = new DeferredOperations(Codecs.plain(), Clock.systemUTC());
+
+        cluster.advance(SOON);
         Publication placed = Publication.on("placed").payload(8).guarantee(Guarantee.AT_LEAST_ONCE);
         QueueMessage order = QueueMessage.of(9);
         for (ClusterNode node : cluster.nodes()) {
@@ -281,24 +290,12 @@ class RenamedReceiversTest {
                     .isInstanceOf(MpregLimitException.class);
             queues.sendVia("placed", order.guarantee(Guarantee.BROADCAST), SendStrategy.FANOUT_ALL);
             node.client().topics().publish(placed.guarantee(Guarantee.EXACTLY_ONCE));
-            node.client()
-                    .transactions()
-                    .execute(
-                            deferred.nextId(),
-                            new TransactionWork(List.of(deferred.publish(placed)), List.of()));
+            commit(node, deferred.publish(placed));
         }
-        // A commit is refused by a queue in its own store, and parked for any other.
-        Throwable refusal =
-                catchThrowable(
-                        () ->
-                                cluster.client()
-                                        .transactions()
-                                        .execute(
-                                                deferred.nextId(),
-                                                new TransactionWork(
-                                                        List.of(deferred.send("orders", order)),
-                                                        List.of())));
-        assertThat(refusal instanceof MpregLimitException).isEqualTo(nodes == 1);
+        for (ClusterNode node : cluster.nodes()) {
+            assertThatThrownBy(() -> commit(node, deferred.send("orders", order)))
+                    .hasMessageContaining("no application declares");
+        }
 
         assertThat(orphans())
                 .filteredOn(alert -> alert.subject().equals("orders"))
@@ -309,7 +306,39 @@ class RenamedReceiversTest {
         cluster.node("a").restartWith(Old.class);
         cluster.advance(SOON);
         send(10, 11);
-        assertThat(cluster.node("a").bean(Old.class).orders)
-                .isEqualTo(nodes == 1 ? List.of(0, 1, 2, 10) : List.of(0, 1, 2, 9, 10));
+        assertThat(cluster.node("a").bean(Old.class).orders).containsExactly(0, 1, 2, 10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "auto"})
+    void aCommitThatOverfillsAnOrphanStopsNoFanOut(String replicas) {
+        start(3, "0.5", replicas);
+        cluster.client().queues().bind(QueueBinding.of("orders", "placed"));
+        cluster.nodes().forEach(node -> node.restartWith(Elsewhere.class));
+        cluster.advance(SOON);
+        String owner =
+                cluster.client().queues().info("orders").orElseThrow().leader().orElseThrow();
+        ClusterNode sender = cluster.node(owner.equals("a") ? "b" : "a");
+        sender.client().queues().send("orders", 0);
+        sender.client().queues().send("orders", 1);
+        commit(
+                sender,
+                deferred.send("orders", QueueMessage.of(2)),
+                deferred.send("orders", QueueMessage.of(3)));
+
+        Publication placed = Publication.on("placed").payload(8).guarantee(Guarantee.AT_LEAST_ONCE);
+        for (int i = 0; i < 5; i++) {
+            sender.client().topics().publish(placed);
+            sender.client().queues().sendVia("placed", QueueMessage.of(8), SendStrategy.FANOUT_ALL);
+            commit(sender, deferred.publish(placed));
+        }
+        assertThatThrownBy(() -> commit(sender, deferred.send("orders", QueueMessage.of(9))))
+                .hasMessageContaining("no application declares");
+
+        cluster.node("c").restartWith(Old.class);
+        cluster.advance(SOON);
+        commit(sender, deferred.send("orders", QueueMessage.of(4)));
+        cluster.advance(SOON);
+        assertThat(cluster.node("c").bean(Old.class).orders).containsExactly(0, 1, 2, 3, 4);
     }
 }

@@ -301,6 +301,9 @@ public final class DeferredSends {
             }
             if (!fanOut) {
                 destination.writer().checkOrphans(reservation.size());
+                if (!destination.name().equals(queue)) {
+                    placement.parking().checkOrphans(queue);
+                }
             }
             return reservation.take(destination, reservation.content.size(), false);
         } finally {

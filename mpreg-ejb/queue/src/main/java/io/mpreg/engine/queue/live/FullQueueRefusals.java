@@ -88,6 +88,8 @@ final class FullQueueRefusals {
                         + queue.name()
                         + "' is full, and no application declares its consumers any more; deploy one again, or stop sending to it",
                 Map.of(
+                        QueueWriter.ORPHANED,
+                        true,
                         "queue",
                         queue.name(),
                         "limit",

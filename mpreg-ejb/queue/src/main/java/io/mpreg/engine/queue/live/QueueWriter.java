@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class QueueWriter {
+    /** The detail that marks the refusal of {@link #checkOrphans}. */
+    public static final String ORPHANED = "orphaned";
+
     private static final Logger LOG = System.getLogger(QueueWriter.class.getName());
 
     private final LiveQueue queue;
@@ -493,6 +496,11 @@ public final class QueueWriter {
     /** Releases capacity that was taken for a message that is not sent. */
     public void releaseCapacity(int size) {
         capacity.release(size);
+    }
+
+    /** Returns whether {@link #checkOrphans} refuses any message. */
+    public boolean isFullOfOrphans() {
+        return capacity.isFullOfOrphans(1);
     }
 
     /** Throws if a message that some group must get finds only orphans without room. */

@@ -12,6 +12,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.live.QueueWriter;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueSubscription;
@@ -81,6 +82,11 @@ public final class FullQueues {
             out.texts(chainUsers);
         }
 
+        /** Returns whether the queue has only orphans, so that it refuses no fan-out. */
+        boolean isOrphaned() {
+            return refusal.details().containsKey(QueueWriter.ORPHANED);
+        }
+
         boolean refuses(Headers headers) {
             Optional<String> user = CallLimits.user(headers);
             return headers.get(Headers.CHAIN).isPresent()
@@ -126,7 +132,7 @@ public final class FullQueues {
     /** Throws the refusal that another node has announced for a send to its queue. */
     public void check(Member owner, String queue, Supplier<QueueSend> lazy) {
         Verdict verdict = others.isEmpty() ? null : others.get(new Place(owner, queue));
-        if (verdict == null) {
+        if (verdict == null || verdict.isOrphaned()) {
             return;
         }
         QueueSend send = lazy.get();
@@ -136,7 +142,19 @@ public final class FullQueues {
         }
     }
 
-    /** Reviews the announced queues, and all that a fan-out can reach. */
+    /** Throws if a queue is known to have only orphans, which are full. */
+    public void checkOrphans(String queue) {
+        Member owner = own.isEmpty() && others.isEmpty() ? null : directory.locate(queue).owner();
+        if (owner != null) {
+            Verdict verdict =
+                    context.isSelf(owner) ? own.get(queue) : others.get(new Place(owner, queue));
+            if (verdict != null && verdict.isOrphaned()) {
+                throw verdict.refusal;
+            }
+        }
+    }
+
+    /** Reviews the announced queues, full orphans, and all that a fan-out can reach. */
     public void reviewAll() {
         own.keySet().forEach(this::review);
         context.host()
@@ -145,6 +163,7 @@ public final class FullQueues {
                         queue ->
                                 !queue.definition().bindings().isEmpty()
                                         || queue.definition().subscription().isPresent()
+                                        || queue.writer().isFullOfOrphans()
                                         || QueueKind.of(queue.name()) == QueueKind.LINK)
                 .forEach(queue -> review(queue.name()));
     }
@@ -152,7 +171,10 @@ public final class FullQueues {
     /** Announces or withdraws the refusal of a queue, and returns whether there is a new one. */
     public boolean review(String name) {
         LiveQueue queue = directory.served(name);
-        boolean hasRoom = queue == null || queue.writer().hasRoom(PLAIN.content().size());
+        boolean hasRoom =
+                queue == null
+                        || (queue.writer().hasRoom(PLAIN.content().size())
+                                && !queue.writer().isFullOfOrphans());
         return (!hasRoom || own.containsKey(name)) && areAnnounced() && announce(name);
     }
 
@@ -174,6 +196,7 @@ public final class FullQueues {
         Verdict before = own.put(name, verdict);
         boolean isNew =
                 before == null
+                        || before.isOrphaned() != verdict.isOrphaned()
                         || before.takesChains != verdict.takesChains
                         || !before.users.equals(verdict.users)
                         || !before.chainUsers.equals(verdict.chainUsers)
@@ -224,6 +247,7 @@ public final class FullQueues {
     private static Optional<MpregException> refusal(LiveQueue queue, QueueSend probe) {
         try {
             queue.writer().checkRoom(probe);
+            queue.writer().checkOrphans(probe.content().size());
             return Optional.empty();
         } catch (MpregException e) {
             return Optional.of(e).filter(any -> e.code() == ErrorCode.LIMIT_REACHED);

@@ -11,6 +11,7 @@ import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.cluster.send.SendForwarder.Round;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.live.QueueWriter;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.SendOrigin;
@@ -277,6 +278,14 @@ final class ParkedMessages implements SendForwarder.Route {
 
     private void ended(Round round) {
         if (round.removed() > 0) {
+            busy = false;
+        } else if (round.refusal()
+                        .filter(cause -> cause.details().containsKey(QueueWriter.ORPHANED))
+                        .isPresent()
+                && forwarder.position() >= forcedUntil) {
+            // Nobody makes room in an orphan, and messages that stayed here would stop the fan-outs
+            // behind them. They are confirmed, so it takes them. FullQueues refuses further ones.
+            force();
             busy = false;
         } else {
             round.refusal()

@@ -31,6 +31,9 @@ public interface ParkedSends {
     /** Throws the owner's refusal of an earlier message that still waits here. */
     default void checkRoom(String target) {}
 
+    /** Throws if a queue is known to be full and to have only orphans. */
+    default void checkOrphans(String target) {}
+
     /** Announces an additional copy. If a refused message is ahead of it, the queue ends. */
     default void expectAdditional(String target) {}
 

@@ -215,6 +215,11 @@ public final class Parking implements ParkedSends {
         Optional.ofNullable(byTarget.get(target)).ifPresent(ParkedMessages::checkRoom);
     }
 
+    @Override
+    public void checkOrphans(String target) {
+        carrier.full.checkOrphans(target);
+    }
+
     /** Throws if the parking queue of a target is full. */
     void checkSpace(String target, QueueSend send) {
         ParkedMessages parked = byTarget.get(target);

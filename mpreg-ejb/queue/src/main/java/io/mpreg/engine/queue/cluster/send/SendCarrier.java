@@ -42,7 +42,7 @@ final class SendCarrier {
     /** Sends a batch. The result has an outcome for each send, and never fails. */
     CompletableFuture<List<SendOutcome>> send(Member owner, SendBatch batch) {
         if (context.isSelf(owner)) {
-            return write(owner, batch);
+            return batch.parked() ? writeAndReview(owner, batch) : write(owner, batch);
         }
         return context.cluster()
                 .ask(
