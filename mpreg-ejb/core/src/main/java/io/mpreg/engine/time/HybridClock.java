@@ -15,7 +15,12 @@ public final class HybridClock {
     private final Clock wall;
     private final AtomicLong last = new AtomicLong();
 
+    // The reading from which elapsing() counts; guarded by this.
+    private long baseMillis;
+    private long baseNanos;
+
     public HybridClock(Clock wall) {
+        this.baseNanos = wall.nanos();
         this.wall = wall;
     }
 
@@ -23,6 +28,23 @@ public final class HybridClock {
     public long next() {
         return last.accumulateAndGet(
                 wall.millis() << COUNTER_BITS, (before, now) -> Math.max(before + 1, now));
+    }
+
+    /**
+     * Returns the milliseconds of a time that never stands still. Stamps alone do, once the clock
+     * that was ahead is gone or corrected, until a wall clock has reached them. This time goes on
+     * at half speed then, so that the wall clocks still catch up with it.
+     */
+    public synchronized long elapsing() {
+        long nanos = wall.nanos();
+        long least = baseMillis + (nanos - baseNanos) / 1_000_000 / 2;
+        observe(least << COUNTER_BITS);
+        long now = millis(next());
+        if (now > least) {
+            baseMillis = now;
+            baseNanos = nanos;
+        }
+        return now;
     }
 
     /** Takes account of another node's stamp. */

@@ -179,6 +179,21 @@ class SignalsTest extends ClusterFixture {
     }
 
     @Test
+    void replicatedTimesPassWithoutTheNodeWhoseClockWasAhead() {
+        start("mpreg.queue.replicas", "3");
+        Duration time = Duration.ofSeconds(20);
+        submit("c", "signal", echo("paid", Ref.signal("paid").within(time)));
+        submit("c", "event", echo("paid", Ref.event("paid").within(time)));
+        submit("c", "delay", echo("paid", 1).delay(time));
+        List<String> all = List.of("signal", "event", "delay");
+        lab.cutPower("b");
+        lab.pass(15_000);
+        assertThat(all).noneMatch(id -> status(id).state().isFinal());
+        lab.pass(40_000);
+        assertThat(all).allMatch(id -> status(id).state().isFinal());
+    }
+
+    @Test
     void aConditionSkipsItsStepAndTheUsersOfItsValue() {
         start();
         submit(

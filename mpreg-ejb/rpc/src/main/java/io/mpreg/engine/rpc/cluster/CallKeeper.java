@@ -7,7 +7,6 @@ import io.mpreg.engine.queue.QueueLeaders;
 import io.mpreg.engine.rpc.durable.CallQueue;
 import io.mpreg.engine.rpc.durable.CallServices;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
-import io.mpreg.engine.time.HybridClock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -74,7 +73,7 @@ final class CallKeeper {
 
     /** Returns the time of the cluster, on which nodes with different wall clocks agree. */
     long millis() {
-        return HybridClock.millis(cluster.clock().next());
+        return cluster.clock().elapsing();
     }
 
     private boolean isCurrent(Term one) {
