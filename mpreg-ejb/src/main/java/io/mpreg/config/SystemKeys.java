@@ -83,7 +83,8 @@ final class SystemKeys {
                 keys.number("mpreg.rpc.durable-parallel", preset.parallel(), 1, MANY),
                 lifetime.orElse(preset.lifetime()),
                 keys.duration("mpreg.rpc.durable-result-time", preset.resultTime(), SHORT, YEAR),
-                lifetime.isPresent());
+                lifetime.isPresent(),
+                keys.duration("mpreg.rpc.outbox-wait", preset.outboxWait(), Duration.ZERO, YEAR));
     }
 
     PubSubSettings pubSub() {

@@ -51,6 +51,13 @@ public final class MonitorLoop {
             return Optional.empty();
         }
 
+        /**
+         * Runs after a report, in the application's context.
+         *
+         * @param last whether that was the withdrawal
+         */
+        default void reported(boolean last) {}
+
         /** Notes an operator's request, which the next reading carries out. */
         default void retry(MonitorReport.Retry request) {}
     }
@@ -146,7 +153,11 @@ public final class MonitorLoop {
 
     private void read() {
         try {
-            context.execute(() -> report(Optional.of(outcome())));
+            context.execute(
+                    () -> {
+                        report(Optional.of(outcome()));
+                        source.reported(false);
+                    });
         } catch (RuntimeException e) {
             LOG.log(Level.DEBUG, "the application's context is not available", e);
         } finally {
@@ -221,6 +232,9 @@ public final class MonitorLoop {
         reporting.lock();
         try {
             report(Optional.empty());
+            context.execute(() -> source.reported(true));
+        } catch (RuntimeException e) {
+            LOG.log(Level.DEBUG, "the application's context is not available", e);
         } finally {
             reporting.unlock();
             withdrawn.countDown();

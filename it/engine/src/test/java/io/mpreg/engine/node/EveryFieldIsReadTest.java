@@ -75,6 +75,7 @@ class EveryFieldIsReadTest {
                     Map.entry("reason", "'none'"),
                     Map.entry("durable", "'none'"),
                     Map.entry("mark", "1"),
+                    Map.entry("ageMs", "0"),
                     Map.entry("ms", "1"),
                     Map.entry("n", "1"));
 

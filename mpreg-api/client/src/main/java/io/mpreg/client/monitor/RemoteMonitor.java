@@ -18,17 +18,23 @@ import io.mpreg.client.connection.Connection;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.monitor.MonitorForms;
 import io.mpreg.wire.monitor.MonitorReport;
+import io.mpreg.wire.monitor.OutboxBacklog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The monitor over a connection. */
 public record RemoteMonitor(Connection connection)
-        implements MonitorClient, MonitorReport.Receiver {
+        implements MonitorClient, MonitorReport.Receiver, OutboxBacklog.Receiver {
 
     @Override
     public Optional<MonitorReport.Retry> report(MonitorReport report) {
         return connection.call(MonitorForms.APPLICATION_REPORT, report);
+    }
+
+    @Override
+    public void backlog(OutboxBacklog backlog) {
+        connection.call(MonitorForms.OUTBOX_BACKLOG, backlog);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.mpreg.api.monitor.TimelineKey;
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.declaration.ApplicationOutboxes;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.DataSources;
 import io.mpreg.engine.gate.Permissions;
@@ -28,6 +29,7 @@ import io.mpreg.engine.traffic.TrafficSource;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.monitor.MonitorForms;
 import io.mpreg.wire.monitor.MonitorReport;
+import io.mpreg.wire.monitor.OutboxBacklog;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,21 +42,25 @@ import java.util.stream.Stream;
  * The monitor API of one caller: it authorizes a question, asks the members and merges their
  * answers.
  */
-final class ClusterMonitor implements MonitorClient, MonitorReport.Receiver {
+final class ClusterMonitor
+        implements MonitorClient, MonitorReport.Receiver, OutboxBacklog.Receiver {
 
     private final MonitorClient local;
     private final ApplicationReports applications;
+    private final ApplicationOutboxes outboxes;
     private final Questions questions;
     private final Timelines timelines;
     private final Permissions permissions;
 
     ClusterMonitor(
             NodeMonitor monitor,
+            ApplicationOutboxes outboxes,
             Questions questions,
             Timelines timelines,
             Permissions permissions) {
         this.local = monitor.client();
         this.applications = monitor.applications();
+        this.outboxes = outboxes;
         this.questions = questions;
         this.timelines = timelines;
         this.permissions = permissions;
@@ -203,6 +209,12 @@ final class ClusterMonitor implements MonitorClient, MonitorReport.Receiver {
     public Optional<MonitorReport.Retry> report(MonitorReport report) {
         permissions.authorize(Action.REGISTER, MonitorForms.APPLICATION_REPORT.name());
         return applications.take(permissions.caller().owner(), report);
+    }
+
+    @Override
+    public void backlog(OutboxBacklog backlog) {
+        permissions.authorize(Action.REGISTER, MonitorForms.APPLICATION_REPORT.name());
+        outboxes.take(permissions.caller(), backlog);
     }
 
     private void authorize(String operation) {

@@ -8,6 +8,7 @@ import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.monitor.RecentRequest;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
+import io.mpreg.engine.declaration.ApplicationOutboxes;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.monitor.Activity;
@@ -41,6 +42,7 @@ public final class MonitorQueries {
     }
 
     private final NodeMonitor monitor;
+    private final ApplicationOutboxes outboxes;
     private final NodeInfo node;
     private final Gate gate;
     private final Optional<Cluster> cluster;
@@ -52,11 +54,13 @@ public final class MonitorQueries {
     /** Creates the queries of a node whose cluster has not started yet. */
     public MonitorQueries(
             NodeMonitor monitor,
+            ApplicationOutboxes outboxes,
             NodeInfo node,
             Platform platform,
             Gate gate,
             Optional<Cluster> cluster) {
         this.monitor = monitor;
+        this.outboxes = outboxes;
         this.node = node;
         this.gate = gate;
         this.cluster = cluster;
@@ -73,7 +77,7 @@ public final class MonitorQueries {
 
     /** Returns the monitor as a caller sees it. */
     public MonitorClient client(Permissions permissions) {
-        return new ClusterMonitor(monitor, questions, timelines, permissions);
+        return new ClusterMonitor(monitor, outboxes, questions, timelines, permissions);
     }
 
     public Timelines timelines() {

@@ -95,7 +95,9 @@ final class Systems implements AutoCloseable {
         events =
                 new EventSource(
                         MpregSystem.TRANSPORT, info(), router(), ulids(), platform().clock());
-        queries = new MonitorQueries(monitor(), info(), platform(), gate(), cluster());
+        queries =
+                new MonitorQueries(
+                        monitor(), calls.outboxes(), info(), platform(), gate(), cluster());
         declarations = new Declarations(node.registry(), cluster(), info().node());
         rpc().checkDeployments(declarations);
         Orphans orphans =

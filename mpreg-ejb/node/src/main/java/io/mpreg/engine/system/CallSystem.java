@@ -4,6 +4,7 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.engine.cache.spi.InvalidationTrigger;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
+import io.mpreg.engine.declaration.ApplicationOutboxes;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.spi.FunctionQueue;
@@ -20,7 +21,7 @@ import java.util.function.Function;
  * The calls of a node. Topics trigger them, queues store the durable ones, and the cache keeps
  * their results.
  */
-public record CallSystem(RpcEngine engine) implements AutoCloseable {
+public record CallSystem(RpcEngine engine, ApplicationOutboxes outboxes) implements AutoCloseable {
 
     /** Opens RPC and resumes the durable requests that were stored before a restart. */
     public static CallSystem open(
@@ -32,6 +33,12 @@ public record CallSystem(RpcEngine engine) implements AutoCloseable {
         NodeSettings settings = node.settings();
         NodeMonitor monitor = node.monitor();
         QueueEngine queues = queueing.engine();
+        ApplicationOutboxes outboxes =
+                new ApplicationOutboxes(
+                        node.registry(),
+                        node.cluster(),
+                        node.info().node(),
+                        node.platform().clock());
         RpcNeighbours neighbours =
                 new RpcNeighbours(
                         new TriggerTopics(
@@ -48,7 +55,8 @@ public record CallSystem(RpcEngine engine) implements AutoCloseable {
                                                 new RpcNeighbours.Members(
                                                         members, queues.leaders())),
                         topics.exchange().collectors(),
-                        new LongRetries(settings.queue().longBackoff()));
+                        new LongRetries(settings.queue().longBackoff()),
+                        Optional.of(outboxes));
         RpcEngine engine =
                 new RpcEngine(
                         settings.rpc(),
@@ -66,7 +74,7 @@ public record CallSystem(RpcEngine engine) implements AutoCloseable {
         topics.exchange().standIns(engine.storeTriggers(node.registry()));
         engine.gauges(monitor::gauge);
         monitor.activities().add(MpregSystem.RPC, engine::activities);
-        return new CallSystem(engine);
+        return new CallSystem(engine, outboxes);
     }
 
     private static Function<String, Optional<FunctionQueue>> functionQueues(

@@ -47,6 +47,13 @@ record NodePeers(KeptCalls durable, LateTries tries, @Nullable ClusterRpc cluste
     }
 
     @Override
+    public CompletableFuture<Optional<String>> keptEvent() {
+        return cluster == null
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : cluster.signals().findEvent();
+    }
+
+    @Override
     public Belonging belonging() {
         return cluster == null ? Belonging.SURE : cluster.reviews().belonging();
     }

@@ -212,6 +212,7 @@ public final class RpcEngine implements AutoCloseable {
                         new ClusterLevel(
                                 neighbours.members().map(all -> all.cluster().releaseGate())),
                         neighbours.retries(),
+                        neighbours.outboxes(),
                         new UnknownSteps(host.platform().clock()),
                         new CompletableFuture<>());
         NodeQueueClient client = queues.apply(own);

@@ -1,6 +1,7 @@
 package io.mpreg.engine.rpc;
 
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.declaration.ApplicationOutboxes;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.pubsub.spi.TopicCollector;
 import io.mpreg.engine.queue.QueueLeaders;
@@ -20,6 +21,7 @@ import java.util.function.Function;
  * @param members the cluster, which needs queues; empty for a node that is alone
  * @param collectors keep the events that durable requests wait for; empty without pub/sub
  * @param retries the tries of a step that has no rule of its own
+ * @param outboxes may have the signal or event of a wait; empty without a registry
  */
 public record RpcNeighbours(
         TriggerTopics topics,
@@ -27,7 +29,8 @@ public record RpcNeighbours(
         ResultCache results,
         Optional<Members> members,
         Optional<TopicCollector.Source> collectors,
-        LongRetries retries) {
+        LongRetries retries,
+        Optional<ApplicationOutboxes> outboxes) {
 
     /** No other system. */
     public static final RpcNeighbours NONE =
@@ -46,7 +49,8 @@ public record RpcNeighbours(
                 results,
                 members,
                 Optional.empty(),
-                new LongRetries(QueueEngineSettings.defaults().longBackoff()));
+                new LongRetries(QueueEngineSettings.defaults().longBackoff()),
+                Optional.empty());
     }
 
     /** A cluster that has not started yet, and the leaders of its replicated queues. */

@@ -97,7 +97,8 @@ public final class JdbcOutbox {
                         threads::millis,
                         node.application().settings().edition());
         this.loop = new RelayLoop(application.context(), this::step);
-        this.monitor = node.monitor("outbox", new OutboxMonitor(database, table));
+        this.monitor =
+                node.monitor("outbox", new OutboxMonitor(database, table, node::connectedClient));
         this.nextPurge = threads.millis();
         this.nextCount = nextPurge + HOUSEKEEPING_MS;
     }
@@ -128,8 +129,9 @@ public final class JdbcOutbox {
     /** Stops the relay. Later rows wait for the next start, or for another server. */
     public void stop() {
         if (running.getAndSet(true)) {
-            monitor.stop();
+            // The last report tells what the last step of the relay has left.
             loop.stop();
+            monitor.stop();
         }
     }
 

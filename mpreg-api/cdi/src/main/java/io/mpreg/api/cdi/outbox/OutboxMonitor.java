@@ -1,12 +1,17 @@
 package io.mpreg.api.cdi.outbox;
 
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.monitor.MonitorReading;
 import io.mpreg.client.MonitorLoop;
 import io.mpreg.wire.monitor.MonitorReport.Retry;
+import io.mpreg.wire.monitor.OutboxBacklog;
 import io.mpreg.wire.monitor.OutboxState;
 import io.mpreg.wire.monitor.OutboxState.Origin;
 import io.mpreg.wire.monitor.OutboxState.RefusedRow;
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -17,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,15 +34,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutboxMonitor implements MonitorLoop.Source {
 
+    private static final System.Logger LOG = System.getLogger(OutboxMonitor.class.getName());
     private static final String FURTHER_ORIGINS = "(other)";
 
     private final Database database;
     private final OutboxTable table;
+    private final Supplier<Optional<MpregClient>> node;
+    private final ReentrantLock sending = new ReentrantLock();
     private volatile @Nullable OutboxState state;
     private volatile @Nullable Retry wanted;
     private String retried = "";
 
-    OutboxMonitor(Database database, OutboxTable table) {
+    // Guarded by the lock.
+    private boolean ended;
+    private boolean warned;
+
+    OutboxMonitor(Database database, OutboxTable table, Supplier<Optional<MpregClient>> node) {
+        this.node = node;
         this.database = database;
         this.table = table;
     }
@@ -59,6 +74,60 @@ final class OutboxMonitor implements MonitorLoop.Source {
         }
         state = database.local(open -> new OutboxState(origins(open), refusals(open), retried));
         return MonitorReading.healthy();
+    }
+
+    /**
+     * Tells the node the backlog. The last report waits for an earlier one, and none follows it.
+     */
+    @Override
+    public void reported(boolean last) {
+        sending.lock();
+        try {
+            if (!ended) {
+                ended = last;
+                if (node.get().map(MpregClient::monitor).orElse(null)
+                        instanceof OutboxBacklog.Receiver to) {
+                    to.backlog(database.local(connection -> backlog(connection, last)));
+                }
+            }
+        } catch (MpregException e) {
+            // An older node lacks the operation, and the monitor's report shows the other failures.
+            boolean warns = e instanceof MpregLimitException && !warned;
+            warned |= warns;
+            LOG.log(
+                    warns ? Level.WARNING : Level.DEBUG,
+                    "the node has not got the backlog of the outbox: {0} {1}",
+                    e.code().id(),
+                    e.getMessage());
+        } finally {
+            sending.unlock();
+        }
+    }
+
+    OutboxBacklog backlog(Connection connection, boolean last) throws SQLException {
+        long begun = table.clock().millis();
+        List<Object> values = new ArrayList<>();
+        String sql =
+                "SELECT DESTINATION, MIN(ID)"
+                        + own(false, values)
+                        + " AND (DESTINATION LIKE 'CALL%' OR DESTINATION LIKE 'PUBLISH %') GROUP BY DESTINATION ORDER BY 2";
+        List<OutboxBacklog.Row> rows = new ArrayList<>();
+        try (PreparedStatement query = connection.prepareStatement(sql)) {
+            query.setMaxRows(OutboxBacklog.MAX_ROWS);
+            OutboxTable.bind(query, values);
+            try (ResultSet result = query.executeQuery()) {
+                while (result.next()) {
+                    rows.add(
+                            new OutboxBacklog.Row(
+                                    result.getString(1), age(result.getString(2), begun)));
+                }
+            }
+        }
+        return new OutboxBacklog(
+                table.owner().application(),
+                Math.max(0, table.clock().millis() - begun),
+                rows,
+                last);
     }
 
     /** Clears the refusal of some rows, or of all, in their order and a batch at a time. */
@@ -118,7 +187,11 @@ final class OutboxMonitor implements MonitorLoop.Source {
                             origin,
                             refused
                                     ? new Origin(origin, 0, rows, 0)
-                                    : new Origin(origin, rows, 0, age(result.getString(3))),
+                                    : new Origin(
+                                            origin,
+                                            rows,
+                                            0,
+                                            age(result.getString(3), table.clock().millis())),
                             Origin::plus);
                 }
             }
@@ -126,8 +199,8 @@ final class OutboxMonitor implements MonitorLoop.Source {
     }
 
     /* The id has the time of the send. CREATED moves on while a row waits for its queue. */
-    private long age(String id) {
-        return Ulid.isValid(id) ? Math.max(0, table.clock().millis() - Ulid.parse(id).millis()) : 0;
+    private static long age(String id, long now) {
+        return Ulid.isValid(id) ? Math.max(0, now - Ulid.parse(id).millis()) : 0;
     }
 
     private List<RefusedRow> refusals(Connection connection) throws SQLException {

@@ -2,11 +2,19 @@ package io.mpreg.api.cdi.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.spi.Identity;
+import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.wire.monitor.MonitorReport.Retry;
+import io.mpreg.wire.monitor.OutboxBacklog.Row;
 import io.mpreg.wire.monitor.OutboxState;
 import io.mpreg.wire.monitor.OutboxState.Origin;
 import java.sql.Statement;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ValueSource(strings = {"h2", "derby", "postgresql", "mariadb"})
 @Tag("external")
 class OutboxMonitorTest extends OutboxFixture {
-    private final OutboxMonitor monitor = new OutboxMonitor(database, table);
+    private final OutboxMonitor monitor = new OutboxMonitor(database, table, Optional::empty);
 
     OutboxMonitorTest(String product) {
         super(product);
@@ -49,6 +57,38 @@ class OutboxMonitorTest extends OutboxFixture {
         refuse();
         monitor.retry(new Retry("all", List.of()));
         assertThat(read().total().refused()).isEqualTo(210);
+    }
+
+    @Test
+    void theBacklogHasTheOldestRowOfEachTopicAndWorkflow() {
+        write(table, "q", 1);
+        for (String topic : List.of("paid", "billed", "paid")) {
+            database.local(
+                    connection ->
+                            table.insert(
+                                    connection,
+                                    Identity.NONE,
+                                    operationsNow().publish(Publication.on(topic).payload(1))));
+            now.addAndGet(1_000);
+        }
+        database.local(
+                connection ->
+                        table("shop", "there")
+                                .insert(
+                                        connection,
+                                        Identity.NONE,
+                                        operationsNow()
+                                                .call(WorkflowFunctions.carrier("w", "paid", 1))));
+
+        assertThat(database.local(connection -> monitor.backlog(connection, false)).rows())
+                .containsExactly(
+                        new Row("PUBLISH paid", 3_000),
+                        new Row("PUBLISH billed", 2_000),
+                        new Row("CALL w", 0));
+    }
+
+    private DeferredOperations operationsNow() {
+        return new DeferredOperations(Codecs.plain(), table.clock().withZone(ZoneOffset.UTC));
     }
 
     private OutboxState read() {

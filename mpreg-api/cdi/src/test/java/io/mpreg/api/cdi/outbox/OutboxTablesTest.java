@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -163,7 +164,7 @@ class OutboxTablesTest extends OutboxFixture {
         drain(heir);
         assertThat(node.delivered).containsExactly("q 3", "q 5", "q 1");
 
-        OutboxMonitor monitor = new OutboxMonitor(database, table);
+        OutboxMonitor monitor = new OutboxMonitor(database, table, Optional::empty);
         monitor.read();
         assertThat(monitor.outbox().orElseThrow().refusals()).hasSize(1);
     }

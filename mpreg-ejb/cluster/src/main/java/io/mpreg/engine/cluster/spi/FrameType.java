@@ -156,6 +156,7 @@ public enum FrameType {
     WORKFLOW_HOLDERS(188),
     WORKFLOW_ARCHIVED_IDS(199),
     STEP_VALUE(198),
+    OUTBOX_BACKLOGS(197),
 
     // Locks and counters.
     LOCK_ACQUIRE(150),

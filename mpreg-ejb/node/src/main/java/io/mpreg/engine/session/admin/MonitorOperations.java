@@ -10,8 +10,10 @@ import io.mpreg.api.monitor.RecentRequest;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.OperationRows;
+import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.monitor.MonitorForms;
 import io.mpreg.wire.monitor.MonitorReport;
+import io.mpreg.wire.monitor.OutboxBacklog;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,6 +46,14 @@ public final class MonitorOperations {
                 Action.REGISTER,
                 WORKER,
                 (monitor, report) -> ((MonitorReport.Receiver) monitor).report(report));
+        rows.add(
+                MonitorForms.OUTBOX_BACKLOG,
+                Action.REGISTER,
+                WORKER,
+                (monitor, backlog) -> {
+                    ((OutboxBacklog.Receiver) monitor).backlog(backlog);
+                    return Nothing.VALUE;
+                });
         all.breaker(ALWAYS)
                 .add(MonitorForms.REQUESTS, MONITOR, WORKER, MonitorOperations::requests);
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * The search for a signal that another store keeps, before its wait times out.
+ * The search for a signal or event that another node keeps, before its wait times out.
  *
  * <p><b>Threads.</b> Thread-safe; no method blocks.
  */
@@ -73,6 +73,28 @@ public final class SignalSearch {
                                         : among(unheard, address, strict));
     }
 
+    /**
+     * Answers {@link WorkflowPeers#keptEvent}. Without replicas, it fails on a node that is not
+     * current.
+     */
+    public CompletableFuture<Optional<String>> findEvent() {
+        return replicated.replicas() > 1
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : cluster.standing()
+                        .whenCurrent()
+                        .thenApply(
+                                current ->
+                                        cluster.standing().missing().stream()
+                                                .sorted()
+                                                .findFirst()
+                                                .map(node -> away(node, "an event")));
+    }
+
+    private static String away(String node, String kept) {
+        return "node '%1$s' is away, and may keep %2$s for it. Start that node; if it is gone for good, run 'mpreg node forget %1$s'"
+                .formatted(node, kept);
+    }
+
     private CompletableFuture<Optional<String>> among(
             Set<String> unheard, SignalAddress address, boolean strict) {
         unheard.addAll(cluster.standing().away());
@@ -85,10 +107,7 @@ public final class SignalSearch {
                                 unheard.stream()
                                         .filter(node -> mayKeep(node, known, strict))
                                         .findFirst()
-                                        .map(
-                                                node ->
-                                                        "node '%s' is away, and may keep a signal for it. Start that node; if it is gone for good, run 'mpreg node forget %<s'"
-                                                                .formatted(node)));
+                                        .map(node -> away(node, "a signal")));
     }
 
     /* Without replicas, a node that is only cut off goes on confirming signals. */

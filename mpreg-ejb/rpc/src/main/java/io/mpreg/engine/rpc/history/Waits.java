@@ -151,7 +151,8 @@ public final class Waits {
                 .orElse(own);
     }
 
-    private boolean isCollecting(int event) {
+    /** Returns whether a batch has its first message, so that its end is no time-out. */
+    public boolean isCollecting(int event) {
         return !plan(event).spec().batchTime().isZero() && !history.arrivals(event).isEmpty();
     }
 

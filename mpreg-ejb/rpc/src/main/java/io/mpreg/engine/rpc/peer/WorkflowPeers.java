@@ -37,6 +37,12 @@ public interface WorkflowPeers {
     Belonging belonging();
 
     /**
+     * Yields empty unless a missing node may have the only copy of a confirmed event, or else that
+     * node with the remedy.
+     */
+    CompletableFuture<Optional<String>> keptEvent();
+
+    /**
      * Returns the stamp of the review of ids that this node owes since it was forgotten; 0 for
      * none.
      */

@@ -22,6 +22,8 @@ import java.time.Duration;
  *     result are kept. With the default, one of edition 0.5 that has not succeeded is kept for a
  *     week.
  * @param dropsTriggered whether the lifetime ends the calls of publications too
+ * @param outboxWait {@code mpreg.rpc.outbox-wait}: the longest time for which a wait's time-out is
+ *     put off because its signal or event may be in an application's outbox; 0 for not at all
  */
 public record DurableSettings(
         int maxCalls,
@@ -29,7 +31,8 @@ public record DurableSettings(
         int parallel,
         Duration lifetime,
         Duration resultTime,
-        boolean dropsTriggered) {
+        boolean dropsTriggered,
+        Duration outboxWait) {
 
     /** The upper limit of {@code lifetime}. */
     public static final Duration MAX_LIFETIME = Duration.ofDays(14);
@@ -48,7 +51,8 @@ public record DurableSettings(
     }
 
     public static DurableSettings defaults() {
-        return new DurableSettings(100_000, 10_000, 64, Duration.ofDays(1), RESULT_TIME, false);
+        return new DurableSettings(
+                100_000, 10_000, 64, Duration.ofDays(1), RESULT_TIME, false, Duration.ofHours(1));
     }
 
     /**

@@ -29,13 +29,26 @@ final class Arrivals {
     private static final CompletableFuture<Boolean> IGNORED =
             CompletableFuture.completedFuture(false);
 
+    /** The source of the events and signals of one workflow. */
+    interface Source {
+        /** Returns the time by the clock that dates ids. */
+        long wallMillis();
+
+        /**
+         * Returns the catch-up of a wait whose time is over.
+         *
+         * @param timesOut false for the end of a batch
+         */
+        OverdueWait.CatchUp catchUp(EventPlan wait, long expiry, boolean timesOut);
+    }
+
     private record Pending(Fact.Arrival fact, int size, CompletableFuture<Boolean> stored) {}
 
     private final History history;
     private final Waits waits;
     private final FactWriter writer;
     private final WorkflowHandle resident;
-    private final OverdueWait.CatchUp catchUp;
+    private final Source source;
     private final Runnable wake;
     private final boolean oneEventEach;
     private final List<Pending> pending = new ArrayList<>(0);
@@ -45,7 +58,7 @@ final class Arrivals {
             Waits waits,
             FactWriter writer,
             WorkflowHandle resident,
-            OverdueWait.CatchUp catchUp,
+            Source source,
             Runnable wake,
             boolean oneEventEach) {
         this.oneEventEach = oneEventEach;
@@ -53,7 +66,7 @@ final class Arrivals {
         this.history = history;
         this.waits = waits;
         this.writer = writer;
-        this.catchUp = catchUp;
+        this.source = source;
         this.wake = wake;
     }
 
@@ -150,7 +163,7 @@ final class Arrivals {
         EventPlan plan = history.graph.events().get(event);
         EventMatcher matcher = new EventMatcher(plan);
         String id = message.id().toString();
-        long at = Math.min(now, Math.max(history.since, message.timestamp() - resident.shift));
+        long at = timeOf(message, waits.expiry(event), now);
         if (!takesFacts(event)
                 || at > waits.expiry(event)
                 || history.hasArrived(event, id)
@@ -169,6 +182,14 @@ final class Arrivals {
         }
     }
 
+    /* An outbox may publish a message long after its commit. The id still has the time of the send. */
+    private long timeOf(UnifiedMessage message, long expiry, long now) {
+        long published =
+                Math.min(now, Math.max(history.since, message.timestamp() - resident.shift));
+        long sent = now - (source.wallMillis() - message.id().millis());
+        return published > expiry && sent >= history.since ? sent : published;
+    }
+
     /** Ends the waits whose time is over, and returns the time at which the next one's is. */
     long expire(long now) {
         long next = Waits.NEVER;
@@ -178,12 +199,7 @@ final class Arrivals {
                 OptionalLong look =
                         expiry > now
                                 ? OptionalLong.of(expiry)
-                                : overdue(event, expiry, now)
-                                        .nextLook(
-                                                history.graph.events().get(event),
-                                                now,
-                                                catchUp,
-                                                wake);
+                                : overdue(event, expiry, now).nextLook(now, wake);
                 if (look.isEmpty()) {
                     var unused =
                             writer.write(
@@ -206,7 +222,13 @@ final class Arrivals {
                 (same, known) ->
                         known != null && known.expiry == expiry
                                 ? known
-                                : new OverdueWait(expiry, now));
+                                : new OverdueWait(
+                                        expiry,
+                                        now,
+                                        source.catchUp(
+                                                history.graph.events().get(event),
+                                                expiry,
+                                                !waits.isCollecting(event))));
     }
 
     /** Returns the reason why a wait has long been unable to end. */

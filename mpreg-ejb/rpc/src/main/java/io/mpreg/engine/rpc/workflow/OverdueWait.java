@@ -15,22 +15,24 @@ final class OverdueWait {
     private static final long FIRST_PAUSE_MS = 1_000;
     private static final long MAX_PAUSE_MS = 60_000;
 
-    /** The source of the events and signals of one workflow. */
+    /** The catch-up of one wait. */
     interface CatchUp {
         /**
-         * Yields empty once all that was confirmed until a time has been offered to a wait, or else
+         * Yields empty once all that was confirmed in time has been offered to the wait, or else
          * the obstacle. It never fails.
          */
-        CompletableFuture<Optional<String>> until(EventPlan wait, long time);
+        CompletableFuture<Optional<String>> run();
     }
 
     final long expiry;
     private final long since;
+    private final CatchUp catchUp;
     private @Nullable CompletableFuture<Optional<String>> answer;
     private long askAt;
     private String obstacle = "the stored messages cannot be read now";
 
-    OverdueWait(long expiry, long now) {
+    OverdueWait(long expiry, long now, CatchUp catchUp) {
+        this.catchUp = catchUp;
         this.expiry = expiry;
         this.since = now;
     }
@@ -40,9 +42,9 @@ final class OverdueWait {
      *
      * @param wake runs when an answer comes after the return
      */
-    OptionalLong nextLook(EventPlan wait, long now, CatchUp source, Runnable wake) {
+    OptionalLong nextLook(long now, Runnable wake) {
         if (answer == null && askAt <= now) {
-            answer = source.until(wait, expiry);
+            answer = catchUp.run();
             if (!answer.isDone()) {
                 var unused = answer.thenRun(wake);
             }

@@ -1,6 +1,7 @@
 package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.peer.WorkflowPeers;
 import io.mpreg.engine.rpc.run.OpenRequest;
@@ -11,8 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -76,19 +79,93 @@ final class Watches {
     }
 
     /**
-     * Returns the catch-up of a workflow's waits.
+     * Returns the source of a workflow's events and signals.
      *
-     * @param strict as in {@link WorkflowPeers#keptSignal}
+     * @param strict as in {@link WorkflowPeers#keptSignal} and {@link OutboxHold}
      */
-    OverdueWait.CatchUp catchUpOf(WorkflowHandle resident, boolean strict) {
-        return (wait, time) -> {
-            if (wait.isSignal()) {
-                return keptSignal(new SignalAddress(resident.id, wait.spec().pattern()), strict);
+    Arrivals.Source sourceOf(WorkflowHandle resident, boolean strict) {
+        return new Arrivals.Source() {
+            @Override
+            public long wallMillis() {
+                return services.host().platform().clock().millis();
             }
-            return time + resident.shift <= offeredUntil.get()
-                    ? CompletableFuture.completedFuture(Optional.empty())
-                    : catchUp().thenApply(offered -> Optional.empty());
+
+            @Override
+            public OverdueWait.CatchUp catchUp(EventPlan wait, long expiry, boolean timesOut) {
+                long end = expiry + resident.shift;
+                Optional<OutboxHold> hold =
+                        services.outboxes()
+                                .filter(any -> timesOut)
+                                .map(
+                                        all ->
+                                                new OutboxHold(
+                                                        all,
+                                                        services.settings().outboxWait(),
+                                                        resident.id,
+                                                        wait,
+                                                        () -> clock.getAsLong() - end,
+                                                        strict));
+                LongFunction<CompletableFuture<Optional<String>>> stores;
+                if (wait.isSignal()) {
+                    stores =
+                            time ->
+                                    keptSignal(
+                                            new SignalAddress(resident.id, wait.spec().pattern()),
+                                            strict);
+                } else if (strict && timesOut) {
+                    AtomicBoolean wasAway = new AtomicBoolean();
+                    stores = time -> keptEvent(wasAway);
+                } else {
+                    stores = Watches.this::storedEvents;
+                }
+                return () -> search(stores, end, hold);
+            }
         };
+    }
+
+    /* The stores are asked again at the end, because a row may have left its outbox for them. */
+    private static CompletableFuture<Optional<String>> search(
+            LongFunction<CompletableFuture<Optional<String>>> stores,
+            long end,
+            Optional<OutboxHold> hold) {
+        return stores.apply(end)
+                .thenCompose(
+                        stored -> {
+                            if (stored.isPresent() || hold.isEmpty() || !hold.get().isNeeded()) {
+                                hold.ifPresent(OutboxHold::restart);
+                                return CompletableFuture.completedFuture(stored);
+                            }
+                            return hold.get()
+                                    .obstacle()
+                                    .thenCompose(
+                                            row ->
+                                                    row.isPresent()
+                                                            ? CompletableFuture.completedFuture(row)
+                                                            : stores.apply(Long.MAX_VALUE));
+                        })
+                .exceptionally(Watches::obstacle);
+    }
+
+    /* A node that returns gets one more pause, in which it passes its events on. */
+    private CompletableFuture<Optional<String>> keptEvent(AtomicBoolean wasAway) {
+        return services.peers()
+                .thenCompose(WorkflowPeers::keptEvent)
+                .exceptionally(Watches::obstacle)
+                .thenCompose(
+                        away ->
+                                wasAway.getAndSet(away.isPresent()) || away.isPresent()
+                                        ? CompletableFuture.completedFuture(
+                                                away.or(
+                                                        () ->
+                                                                Optional.of(
+                                                                        "a node that was away may have yet to pass its events on")))
+                                        : storedEvents(Long.MAX_VALUE));
+    }
+
+    private CompletableFuture<Optional<String>> storedEvents(long until) {
+        return until <= offeredUntil.get()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : catchUp().thenApply(offered -> Optional.empty());
     }
 
     private CompletableFuture<Optional<String>> keptSignal(SignalAddress address, boolean strict) {
@@ -96,11 +173,12 @@ final class Watches {
         questions.take(() -> turn.complete(true));
         return turn.thenCompose(any -> services.peers())
                 .thenComposeAsync(peers -> peers.keptSignal(address, strict), workers)
-                .exceptionally(
-                        failure ->
-                                Optional.of(
-                                        String.valueOf(OpenRequest.failure(failure).getMessage())))
+                .exceptionally(Watches::obstacle)
                 .whenComplete((obstacle, none) -> questions.giveBack());
+    }
+
+    private static Optional<String> obstacle(Throwable failure) {
+        return Optional.of(String.valueOf(OpenRequest.failure(failure).getMessage()));
     }
 
     CompletableFuture<?> dropUnused() {

@@ -126,7 +126,7 @@ final class Workflow implements WorkflowView.Present {
                         waits,
                         writer,
                         resident,
-                        all.watches.catchUpOf(resident, history.onPurpose),
+                        all.watches.sourceOf(resident, history.onPurpose),
                         () -> all.rouse.accept(resident),
                         call.stored().oneEventEach());
         this.view = new WorkflowView(history, waits, this);
@@ -206,7 +206,7 @@ final class Workflow implements WorkflowView.Present {
                                                 reason ->
                                                         new WorkflowView.Trouble(
                                                                 reason,
-                                                                "you can also send the signal, or cancel the workflow")));
+                                                                "you can also cancel the workflow, or send the signal if it waits for one")));
     }
 
     private void dueAt(long time) {

@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.workflow;
 
+import io.mpreg.engine.declaration.ApplicationOutboxes;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.queue.spi.LongRetries;
@@ -12,6 +13,7 @@ import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.time.Timers;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -40,6 +42,7 @@ public record WorkflowServices(
         Expectations expectations,
         ClusterLevel level,
         LongRetries retries,
+        Optional<ApplicationOutboxes> outboxes,
         UnknownSteps unknown,
         CompletableFuture<WorkflowPeers> peers) {
 

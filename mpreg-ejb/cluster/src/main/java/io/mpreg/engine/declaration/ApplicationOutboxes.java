@@ -1,0 +1,209 @@
+package io.mpreg.engine.declaration;
+
+import io.mpreg.api.MpregLimitException;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.Questions;
+import io.mpreg.engine.cluster.spi.BodyCodec;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.MemberAnswers;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.registry.spi.DefinitionKind;
+import io.mpreg.engine.registry.spi.Registry;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.wire.form.Form;
+import io.mpreg.wire.form.Nothing;
+import io.mpreg.wire.monitor.OutboxBacklog;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The applications of the cluster that have an outbox, with their latest backlogs. The registry has
+ * a mark for each, because a node starts before its applications. The backlogs are only on the heap
+ * of the node that got them.
+ *
+ * <p><b>Threads.</b> Thread-safe. A report may write to the disk.
+ */
+public final class ApplicationOutboxes {
+
+    private static final int MAX_OUTBOXES = 200;
+
+    /** The time for which all askers share the members' answers. */
+    private static final long SURVEY_MS = 500;
+
+    /** The age of a backlog at which its instance has missed two reports. */
+    private static final long LIVE_MS = 15_000;
+
+    private static final DefinitionKind KIND = DefinitionKind.of("outbox");
+    private static final Form<Mark> FORM = Form.of(Mark.class);
+    private static final MemberQuestion<Nothing, Answer> BACKLOGS =
+            MemberQuestion.of(
+                    FrameType.OUTBOX_BACKLOGS, BodyCodec.NOTHING, BodyCodec.of(Answer.class));
+
+    /**
+     * The outbox of one application and user.
+     *
+     * @param stopped whether the application has stopped in order, without a backlog
+     * @param backlogs the latest one, and those of running instances; none if no member has any
+     */
+    public record Outbox(
+            String key, String application, boolean stopped, List<OutboxBacklog> backlogs) {}
+
+    private record Mark(String application, boolean stopped) {
+        static Mark of(OutboxBacklog backlog) {
+            return new Mark(backlog.application(), backlog.last() && backlog.rows().isEmpty());
+        }
+    }
+
+    private record Kept(OutboxBacklog backlog, long at) {}
+
+    private record Report(String key, OutboxBacklog backlog) {}
+
+    private record Answer(List<Report> reports) {}
+
+    private record Survey(CompletableFuture<MemberAnswers<Answer>> answers, long at) {}
+
+    private final Registry registry;
+    private final Optional<Cluster> cluster;
+    private final Questions questions;
+    private final Clock clock;
+    private final long startNanos;
+    private final Map<String, Mark> marks = new ConcurrentHashMap<>();
+    private final Map<String, Kept> kept = new ConcurrentHashMap<>();
+
+    /** The keys of the marks that are being written. */
+    private final Set<String> changing = ConcurrentHashMap.newKeySet();
+
+    private volatile @Nullable Survey survey;
+
+    /** Follows the registry, before the cluster starts. */
+    public ApplicationOutboxes(
+            Registry registry, Optional<Cluster> cluster, String node, Clock clock) {
+        this.registry = registry;
+        this.cluster = cluster;
+        this.questions = Questions.of(cluster, node);
+        this.clock = clock;
+        this.startNanos = clock.nanos();
+        registry.watch(KIND, this::changed);
+        questions.answer(BACKLOGS, nothing -> answer());
+    }
+
+    private void changed(String key) {
+        registry.find(KIND, key)
+                .ifPresentOrElse(
+                        stored -> marks.put(key, FORM.fromBytes(stored.value())),
+                        () -> {
+                            marks.remove(key);
+                            kept.remove(key);
+                        });
+    }
+
+    /** Returns the time for which this node has been taking reports. */
+    public long uptimeMs() {
+        return TimeUnit.NANOSECONDS.toMillis(clock.nanos() - startNanos);
+    }
+
+    /** Takes a report. Below the release level 0.5 it has no effect. */
+    public void take(Caller by, OutboxBacklog backlog) {
+        if (cluster.isPresent() && !cluster.get().releaseGate().hasReached(ReleaseLevel.V0_5)) {
+            return;
+        }
+        String key =
+                backlog.application().length() + " " + backlog.application() + " " + by.principal();
+        if (!marks.containsKey(key)
+                && !kept.containsKey(key)
+                && Math.max(marks.size(), kept.size()) >= MAX_OUTBOXES) {
+            // The next report finds the room that this makes.
+            marks.entrySet().stream()
+                    .filter(mark -> mark.getValue().stopped)
+                    .findAny()
+                    .ifPresent(mark -> forget(mark.getKey()));
+            throw MpregLimitException.of(
+                    "the cluster knows "
+                            + MAX_OUTBOXES
+                            + " outboxes already, so time-outs do not wait for this one; stop an application that is no longer needed",
+                    MAX_OUTBOXES);
+        }
+        kept.put(key, new Kept(backlog, uptimeMs()));
+        Mark mark = Mark.of(backlog);
+        if (!mark.equals(marks.get(key))) {
+            store(key, Optional.of(mark));
+        }
+    }
+
+    /** Forgets an outbox until its next report. */
+    public void forget(String key) {
+        kept.remove(key);
+        store(key, Optional.empty());
+    }
+
+    /* The next report or time-out repeats a change that fails or is left out. */
+    private void store(String key, Optional<Mark> mark) {
+        if (changing.add(key)) {
+            var unused =
+                    CompletableFuture.completedFuture(mark.map(FORM::toBytes))
+                            .thenCompose(value -> registry.maintain(KIND, key, present -> value))
+                            .whenComplete((update, failure) -> changing.remove(key));
+        }
+    }
+
+    public boolean isEmpty() {
+        return marks.isEmpty() && kept.isEmpty();
+    }
+
+    private Answer answer() {
+        List<Report> reports = new ArrayList<>();
+        kept.forEach(
+                (key, one) ->
+                        reports.add(new Report(key, one.backlog.olderBy(uptimeMs() - one.at))));
+        return new Answer(reports);
+    }
+
+    /** Yields all outboxes, with the backlogs of the members that answer. */
+    public CompletableFuture<List<Outbox>> all() {
+        Survey last = survey;
+        long now = uptimeMs();
+        Survey used =
+                last == null || (last.answers.isDone() && now - last.at >= SURVEY_MS)
+                        ? new Survey(questions.askAll(BACKLOGS, Nothing.VALUE), now)
+                        : last;
+        survey = used;
+        return used.answers.thenApply(answers -> joined(answers, uptimeMs() - used.at));
+    }
+
+    private List<Outbox> joined(MemberAnswers<Answer> answers, long ageMs) {
+        Map<String, List<OutboxBacklog>> reported = new TreeMap<>();
+        answers.stream()
+                .flatMap(answer -> answer.reports.stream())
+                .sorted(Comparator.comparingLong(report -> report.backlog.ageMs()))
+                .forEachOrdered(
+                        report -> {
+                            List<OutboxBacklog> newer =
+                                    reported.computeIfAbsent(report.key, any -> new ArrayList<>());
+                            if (newer.isEmpty() || report.backlog.ageMs() < LIVE_MS) {
+                                newer.add(report.backlog.olderBy(ageMs));
+                            }
+                        });
+        Map<String, Mark> known = new TreeMap<>(marks);
+        reported.forEach((key, backlogs) -> known.putIfAbsent(key, Mark.of(backlogs.get(0))));
+        List<Outbox> all = new ArrayList<>();
+        known.forEach(
+                (key, mark) -> {
+                    List<OutboxBacklog> backlogs = reported.getOrDefault(key, List.of());
+                    boolean runs =
+                            backlogs.stream().anyMatch(one -> !one.last() && one.ageMs() < LIVE_MS);
+                    all.add(new Outbox(key, mark.application, mark.stopped && !runs, backlogs));
+                });
+        return all;
+    }
+}

@@ -1,0 +1,136 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.engine.declaration.ApplicationOutboxes;
+import io.mpreg.engine.declaration.ApplicationOutboxes.Outbox;
+import io.mpreg.engine.rpc.graph.EventPlan;
+import io.mpreg.wire.monitor.OutboxBacklog;
+import io.mpreg.wire.text.LogText;
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * The hold of the applications' outboxes on one time-out. An outbox holds it while it has a row for
+ * the wait that was sent in time, or has not been read since the wait's end.
+ *
+ * <p><b>Threads.</b> One question at a time.
+ */
+final class OutboxHold {
+    private static final Logger LOG = System.getLogger(OutboxHold.class.getName());
+    private static final String PUBLISH = "PUBLISH ";
+
+    /** The time that a report may have been under way, which makes its rows seem younger. */
+    private static final long TRANSIT_MS = 1_000;
+
+    /**
+     * The time to connect for an application that was stopped, but may have run while this node did
+     * not.
+     */
+    private static final long RECONNECT_MS = 45_000;
+
+    private final ApplicationOutboxes outboxes;
+    private final Duration limit;
+    private final String workflow;
+    private final EventPlan wait;
+    private final LongSupplier overdueMs;
+    private final boolean strict;
+
+    /** The node's uptime since which only outboxes have held the time-out. */
+    private long since = Long.MAX_VALUE;
+
+    /**
+     * Creates the hold.
+     *
+     * @param strict false to go by the latest reports, unless the wait has ended before the node's
+     *     start
+     */
+    OutboxHold(
+            ApplicationOutboxes outboxes,
+            Duration limit,
+            String workflow,
+            EventPlan wait,
+            LongSupplier overdueMs,
+            boolean strict) {
+        this.outboxes = outboxes;
+        this.limit = limit;
+        this.workflow = workflow;
+        this.wait = wait;
+        this.overdueMs = overdueMs;
+        this.strict = strict;
+    }
+
+    boolean isNeeded() {
+        return !limit.isZero() && !outboxes.isEmpty();
+    }
+
+    /** Lets the limit begin anew, because an absent node may return with its applications. */
+    void restart() {
+        since = Long.MAX_VALUE;
+    }
+
+    /** Yields the reason for the hold; empty if there is none, or if it has reached its limit. */
+    CompletableFuture<Optional<String>> obstacle() {
+        since = Math.min(since, outboxes.uptimeMs());
+        return outboxes.all()
+                .thenApply(all -> all.stream().flatMap(one -> obstacle(one).stream()).findFirst());
+    }
+
+    private Optional<String> obstacle(Outbox outbox) {
+        long overdue = overdueMs.getAsLong();
+        long held = outboxes.uptimeMs() - since;
+        boolean missedEnd = overdue > outboxes.uptimeMs();
+        boolean unread = outbox.backlogs().stream().allMatch(one -> one.ageMs() > overdue);
+        boolean hasRow = outbox.backlogs().stream().anyMatch(one -> hasRow(one, overdue));
+        if (outbox.stopped()
+                ? !(unread && missedEnd)
+                : !hasRow && !(unread && (strict || missedEnd))) {
+            return Optional.empty();
+        }
+        String reason =
+                "the outbox of application '"
+                        + LogText.of(outbox.application())
+                        + (unread
+                                ? "' has not reported since then, and may have a row for it. Start that application and its database"
+                                : "' has yet to relay a row that may be for it. See that application's log");
+        if (held < limit.toMillis() && (!outbox.stopped() || held < RECONNECT_MS)) {
+            return Optional.of(
+                    reason + "; the wait ends anyway after " + limit + " (mpreg.rpc.outbox-wait)");
+        }
+        if (unread) {
+            outboxes.forget(outbox.key());
+        }
+        if (!outbox.stopped()) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "MPREG-1408: a wait of workflow ''{0}'' has been over for {1} (mpreg.rpc.outbox-wait), and times out although {2}",
+                    LogText.of(workflow),
+                    limit,
+                    reason);
+        }
+        return Optional.empty();
+    }
+
+    private boolean hasRow(OutboxBacklog backlog, long overdue) {
+        List<OutboxBacklog.Row> inTime =
+                backlog.rows().stream()
+                        .filter(row -> backlog.ageMs() + row.ageMs() + TRANSIT_MS >= overdue)
+                        .toList();
+        return inTime.size() == OutboxBacklog.MAX_ROWS
+                || inTime.stream().anyMatch(row -> mayEndWait(row.destination()));
+    }
+
+    /* The calls of 0.4.0 do not name their workflow. */
+    private boolean mayEndWait(String destination) {
+        boolean partial =
+                destination.length() == OutboxBacklog.MAX_NAME || destination.equals("CALL");
+        if (wait.isSignal()) {
+            String own = "CALL " + workflow;
+            return partial ? own.startsWith(destination) : own.equals(destination);
+        }
+        return destination.startsWith(PUBLISH)
+                && (partial || wait.pattern().matchesName(destination.substring(PUBLISH.length())));
+    }
+}
