@@ -12,6 +12,7 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.node.SimulatedFederation;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** A queue of the target that is full or has no owner delays only its own messages. */
 @Tag("slow")
@@ -251,9 +251,44 @@ class ArrivalLinesTest extends FederationFixture {
         assertThat(got).isEqualTo(upTo(41));
     }
 
+    @Test
+    void aGatewaysCrashRepeatsNoBroadcastForANameOrABoundQueue() {
+        MpregClient a = toThree();
+        bind("b-3", SMALL, "quakes.#");
+        List<Integer> bound = consume("b-3", SMALL);
+        List<Integer> got = new ArrayList<>();
+        world.client("b-3")
+                .topics()
+                .<Integer>subscribe(
+                        SubscriptionSpec.of("quakes.#").durable("audit").persistent(true),
+                        Integer.class,
+                        one -> {
+                            if (got.isEmpty()) {
+                                world.network().isolate("b-1");
+                            }
+                            got.add(one.body());
+                        });
+        world.advance(2_000);
+        a.topics().publish(sure(0).guarantee(Guarantee.BROADCAST));
+        world.until(() -> !got.isEmpty());
+        world.kill("b-1");
+        assertThat(queued("a", "b")).isOne();
+        a.topics().publish(sure(1));
+
+        world.until(() -> got.contains(1) && bound.contains(1));
+
+        assertThat(got).isEqualTo(bound).isEqualTo(upTo(2));
+    }
+
     @ParameterizedTest
-    @EnumSource(names = {"OFF", "ID"})
-    void aGatewaysCrashRepeatsNoSendWithADedupeId(Dedupe dedupe) {
+    @CsvSource({
+        "AT_LEAST_ONCE,OFF",
+        "AT_LEAST_ONCE,ID",
+        "BROADCAST,OFF",
+        "QUORUM,OFF",
+        "QUORUM,ID"
+    })
+    void aGatewaysCrashRepeatsNoSend(Guarantee guarantee, Dedupe dedupe) {
         MpregClient a = toThree();
         QueueClient owner = world.client("b-3").queues();
         owner.create(QueueSpec.builder(SMALL).dedupe(dedupe).build());
@@ -268,11 +303,11 @@ class ArrivalLinesTest extends FederationFixture {
                     got.add(one.body());
                 });
         world.advance(2_000);
-        a.queues().send(SMALL, QueueMessage.of(0).dedupeId("same"));
+        a.queues().send(SMALL, QueueMessage.of(0).dedupeId("same").guarantee(guarantee));
         world.until(() -> !got.isEmpty());
         world.kill("b-1");
         assertThat(queued("a", "b")).isOne();
-        a.queues().send(SMALL, QueueMessage.of(1).dedupeId("same"));
+        a.queues().send(SMALL, QueueMessage.of(1).dedupeId("same").guarantee(guarantee));
 
         world.until(() -> queued("a", "b") == 0);
 

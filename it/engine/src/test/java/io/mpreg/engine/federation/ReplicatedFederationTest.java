@@ -14,6 +14,7 @@ import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.engine.node.SimulatedFederation;
 import io.mpreg.engine.queue.spi.ReplicaSettings;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -215,8 +216,14 @@ class ReplicatedFederationTest extends FederationFixture {
     @Test
     void aSingleGatewayThatLosesItsDiskStillKnowsWhatHasArrived() {
         MpregClient a = startTarget("b-1");
-        bind("b-2", "quakes.jobs", "none");
-        // A queue does not deduplicate this send, so only the gateway's ids do.
+        // The queue forgets this send at once, so only the gateway's ids know it.
+        world.client("b-2")
+                .queues()
+                .create(
+                        QueueSpec.builder("quakes.jobs")
+                                .dedupeWindow(Duration.ofMillis(1))
+                                .build());
+        world.advance(100);
         a.queues().send("quakes.jobs", QueueMessage.of(0).guarantee(Guarantee.QUORUM));
         while (world.link("b-1", "a").received() == 0) {
             world.advance(1);

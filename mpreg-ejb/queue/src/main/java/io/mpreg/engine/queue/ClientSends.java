@@ -231,9 +231,10 @@ final class ClientSends {
     private CompletableFuture<SendReceipt> sendAdditional(
             String queue, QueueMessage message, QueueSend copy) {
         DeliveryTerms terms = isArrival(message) ? arriving(queue, copy.terms()) : copy.terms();
+        QueueSend send = new QueueSend(copy.id(), copy.content(), terms, copy.ownLife());
         return placement.send(
                 queue,
-                new QueueSend(copy.id(), copy.content(), terms, copy.ownLife()).asAdditional(),
+                (isArrival(message) ? send.once() : send).asAdditional(),
                 message.park() ? SendOptions.PARKED : SendOptions.PLAIN,
                 false);
     }
@@ -260,7 +261,8 @@ final class ClientSends {
                                 false,
                                 "",
                                 0,
-                                send.additional()));
+                                send.additional(),
+                                false));
     }
 
     /*

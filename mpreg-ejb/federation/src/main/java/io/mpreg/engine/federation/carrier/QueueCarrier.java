@@ -299,7 +299,8 @@ public final class QueueCarrier implements QueueExport {
 
     @Override
     public CompletableFuture<SendReceipt> deliver(OrderedSends.Send send) {
-        return held.deliver(ForeignIdentity.source(send.content().headers()).orElseThrow(), send);
+        return held.deliver(
+                ForeignIdentity.source(send.content().headers()).orElseThrow(), send.onlyOnce());
     }
 
     /** Sends a message of another cluster. */

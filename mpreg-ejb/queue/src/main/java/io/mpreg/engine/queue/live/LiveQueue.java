@@ -134,7 +134,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
                 new LiveStream(
                         new StreamContext(
                                 this, shared.store, log, shared.workers, shared.platform.clock()));
-        state.beginStream(log, shared.largeCursors);
+        state.beginStream(log, shared.upgraded);
         stream = begun;
         return begun;
     }

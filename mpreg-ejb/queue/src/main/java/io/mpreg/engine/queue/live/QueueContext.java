@@ -64,8 +64,8 @@ public final class QueueContext {
     /** The limit of a journal, which is the same for the replicas. */
     final LongSupplier journalBytes;
 
-    /** Whether all nodes can store the cursor of a stream's group in several records. */
-    final BooleanSupplier largeCursors;
+    /** Whether all nodes know the formats of 0.5: receipts, and cursors in several records. */
+    final BooleanSupplier upgraded;
 
     /** The bytes that were read ahead and are not delivered yet. */
     public final BoundedCounter readAhead;
@@ -101,8 +101,8 @@ public final class QueueContext {
             QueueStore store,
             MemoryBudget memory,
             boolean clustered,
-            BooleanSupplier largeCursors) {
-        this.largeCursors = largeCursors;
+            BooleanSupplier upgraded) {
+        this.upgraded = upgraded;
         this.settings = settings;
         this.node = node;
         this.platform = platform;
@@ -147,7 +147,7 @@ public final class QueueContext {
         this.moves = own.moves;
         this.suspects = own.suspects;
         this.journalBytes = own.journalBytes;
-        this.largeCursors = own.largeCursors;
+        this.upgraded = own.upgraded;
         this.stopping = own.stopping;
         this.beyondLimits = own.beyondLimits;
         this.memory = own.memory;

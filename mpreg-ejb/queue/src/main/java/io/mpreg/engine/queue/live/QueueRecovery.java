@@ -138,7 +138,9 @@ public final class QueueRecovery implements QueueStore.Recovery {
             highest = Math.max(highest, mark.queue());
         }
         long left = mark.until() - shared.millis();
-        if (queue != null && left > 0) {
+        if (queue != null && left > 0 && mark.isReceipt()) {
+            ReceiptBook.add(queue, List.of(mark));
+        } else if (queue != null && left > 0) {
             Deduplication.FirstSend first = Deduplication.FirstSend.known(mark.id());
             queue.run(
                     state -> {

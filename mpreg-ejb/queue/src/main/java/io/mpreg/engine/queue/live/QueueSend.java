@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.live;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.SendReceipt;
@@ -17,8 +18,8 @@ import java.util.concurrent.CompletableFuture;
  * @param ownLife true if the sender has set a time to live, even an endless one
  * @param resent true if it comes from another queue, and so is no duplicate
  * @param deadReason if not empty, the message becomes a dead letter for this reason
- * @param redriveKey if not empty, the identity of the message that is resent; the queue takes it
- *     only once within its dedupe window
+ * @param redriveKey if not empty, the identity of a message from another queue or cluster; the
+ *     queue takes it only once within its dedupe window
  * @param repeatAfterMs the time since an attempt with that key whose outcome is unknown; 0 if there
  *     was none
  * @param additional true for a copy that a binding gives, and for which only a lasting receiver
@@ -49,6 +50,31 @@ public record QueueSend(
     public QueueSend asAdditional() {
         return new QueueSend(
                 id, content, terms, ownLife, resent, deadReason, redriveKey, repeatAfterMs, true);
+    }
+
+    /**
+     * Returns this send with a key for its id, unless its guarantee needs none. The queue's own
+     * deduplication applies too. An owner of 0.4.0 ignores that key.
+     */
+    public QueueSend once() {
+        Guarantee guarantee = terms.guarantee();
+        return guarantee == Guarantee.EXACTLY_ONCE || guarantee == Guarantee.FIRE_AND_FORGET
+                ? this
+                : new QueueSend(
+                        id,
+                        content,
+                        terms,
+                        ownLife,
+                        resent,
+                        deadReason,
+                        "\0once " + id,
+                        repeatAfterMs,
+                        additional);
+    }
+
+    /** Returns whether this is a first send with the key of {@link #once}. */
+    public boolean isOnce() {
+        return !resent && !redriveKey.isEmpty();
     }
 
     /** Adds the send time, the consumer groups and the queue's defaults. */
@@ -89,7 +115,14 @@ public record QueueSend(
                     ? writer.resend(message, () -> {})
                     : writer.resendOnce(message, redriveKey);
         }
-        if (additional && queue.definition().isTemporary()) {
+        boolean endsIfFull = additional && queue.definition().isTemporary();
+        if (isOnce()) {
+            return writer.sendOnce(
+                    message,
+                    redriveKey,
+                    endsIfFull ? QueueWriter.Mode.ADDITIONAL : QueueWriter.Mode.PLAIN);
+        }
+        if (endsIfFull) {
             return writer.sendAdditional(message);
         }
         return drive ? writer.sendAndDrive(message) : writer.send(message);
@@ -103,6 +136,10 @@ public record QueueSend(
     /** Starts such a write, which the thread of a blocking caller may do. */
     public CompletableFuture<SendReceipt> writeBeyondLimits(
             LiveQueue queue, SendOrigin origin, boolean drive) {
+        if (isOnce()) {
+            return queue.writer()
+                    .sendOnce(stamped(queue, origin), redriveKey, QueueWriter.Mode.BEYOND_LIMITS);
+        }
         return deadReason.isEmpty()
                 ? queue.writer().sendBeyondLimits(stamped(queue, origin), resent, drive)
                 : writeTo(queue, origin, false);

@@ -52,7 +52,7 @@ public final class QueueWriter {
 
     private volatile @Nullable String heldBack;
 
-    private enum Mode {
+    enum Mode {
         PLAIN,
         DRIVING,
         ADDITIONAL,
@@ -180,17 +180,27 @@ public final class QueueWriter {
      * an earlier send with the same key.
      */
     public CompletableFuture<SendReceipt> resendOnce(StoredMessage message, String redriveKey) {
-        DedupeKey key = new DedupeKey.Given(redriveKey);
-        List<DedupeKey> keys = new ArrayList<>(lasting(message));
+        return sendKeyed(message, lasting(message), redriveKey, Mode.PLAIN);
+    }
+
+    /** Sends a message that is also a duplicate of an earlier send with the same key. */
+    CompletableFuture<SendReceipt> sendOnce(StoredMessage message, String key, Mode mode) {
+        return sendKeyed(message, keys(message), key, mode);
+    }
+
+    private CompletableFuture<SendReceipt> sendKeyed(
+            StoredMessage message, List<DedupeKey> ownKeys, String added, Mode mode) {
+        DedupeKey key = new DedupeKey.Given(added);
+        List<DedupeKey> keys = new ArrayList<>(ownKeys);
         keys.add(key);
         if (queue.streamOrNull() != null) {
             // A stream stores all deduplication keys with the appended message, so the redrive key
             // needs no separate StoredMark to survive a restart.
-            return send(message, keys, () -> {}, Mode.PLAIN);
+            return send(message, keys, () -> {}, mode);
         }
         long until = Deadlines.after(shared.millis(), queue.settings().dedupeWindow());
         StoredMark mark = new StoredMark(queue.number(), key, message.head().id(), until);
-        return send(message.marked(mark), keys, () -> remember(mark), Mode.PLAIN);
+        return send(message.marked(mark), keys, () -> remember(List.of(mark)), mode);
     }
 
     /** Refuses the repetition of a {@link #resendOnce} whose key the queue may have forgotten. */
@@ -206,21 +216,25 @@ public final class QueueWriter {
         }
     }
 
-    /*
-     * Stores a deduplication mark in a record of its own. The message's record has the mark too,
-     * but the journal releases that record when the message is acknowledged. A MEMORY queue needs
-     * no such record, and a replicated queue stores the mark separately with the message's entry.
+    /**
+     * Stores the marks of stored messages in a record of their own, which outlasts the messages. A
+     * MEMORY queue needs no such record, and a replicated queue stores each mark separately with
+     * its message's entry.
      */
-    private void remember(StoredMark mark) {
-        if (durability == Durability.MEMORY || queue.settings().replicas() > 1) {
-            return;
+    public void remember(List<StoredMark> marks) {
+        if (durability != Durability.MEMORY && queue.settings().replicas() == 1) {
+            putMarks(marks);
         }
+    }
+
+    /** Stores the marks of stored messages, unless the store has no room. */
+    public void putMarks(List<StoredMark> marks) {
         try {
-            shared.store.putMarks(List.of(mark));
+            shared.store.putMarks(marks);
         } catch (MpregException e) {
             // The message is already stored, so the send must not fail. Its own record still has
             // the key until it is acknowledged.
-            LOG.log(Logger.Level.DEBUG, "the key of a redriven message is not stored", e);
+            LOG.log(Logger.Level.DEBUG, "the keys of moved messages are not stored", e);
         }
     }
 
@@ -282,11 +296,14 @@ public final class QueueWriter {
         if (head.terms().isDirected()) {
             pending.address(queue.call(s -> s.intake().address()));
         }
+        if (stream == null && mayBeAtFormerHome(message)) {
+            addReceipt(pending);
+        }
         try {
             if (stream != null) {
                 stream.store().append(message, marks(pending), durability, pending, drive);
             } else if (subscription != null) {
-                shared.store.put(message, subscription.level(pending), pending);
+                shared.store.put(pending.message, subscription.level(pending), pending);
             } else if (drive) {
                 shared.store.putAndDrive(pending.message, durability, pending);
             } else {
@@ -298,6 +315,33 @@ public final class QueueWriter {
             throw e;
         }
         return pending.outcome;
+    }
+
+    /* Senders repeat their open sends at the new home of a name. A new leader repeats due times, and cannot tell which of them its predecessor has sent. */
+    private boolean mayBeAtFormerHome(StoredMessage message) {
+        DedupeKey.InSeries place = message.head().terms().seriesKey(message.head().id());
+        if (place == null) {
+            return message.origin().repeat()
+                    && queue.subscription().isPresent()
+                    && queue.settings().replicas() == 1
+                    && message.head().terms().guarantee() != Guarantee.FIRE_AND_FORGET;
+        }
+        return queue.settings().replicas() == 1
+                && !shared.routes(queue.name())
+                && queue.call(s -> s.deduplication().isAmongFirst(place));
+    }
+
+    private void addReceipt(PendingSend pending) {
+        ReceiptBook.Entry entry =
+                ReceiptBook.find(queue, pending.message, pending.message.head().groups(), null);
+        List<StoredMark> receipt = entry.receipt().stream().toList();
+        pending.message = entry.onto(pending.message, queue);
+        var unused =
+                pending.outcome.thenRun(
+                        () -> {
+                            remember(receipt);
+                            ReceiptBook.add(queue, receipt);
+                        });
     }
 
     /** Refuses new messages with the words that follow "it is"; null accepts them again. */

@@ -224,6 +224,7 @@ public final class BacklogMove extends PacedJob {
                 false,
                 "\0" + one.move.id(),
                 age,
+                false,
                 false);
     }
 

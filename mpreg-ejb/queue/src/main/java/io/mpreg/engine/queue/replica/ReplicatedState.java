@@ -12,6 +12,7 @@ import io.mpreg.engine.time.MessageSeries;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +33,6 @@ final class ReplicatedState {
     /** The version that goes on with the streams, and with the offsets of the recent sends. */
     private static final int WITH_STREAMS = 2;
 
-    /** As many as a queue remembers. */
-    private static final int MAX_MARKS = 100_000;
-
     /** The limit of sending nodes; the one that has been silent longest goes first. */
     private static final int MAX_ORIGINS = 256;
 
@@ -44,7 +42,10 @@ final class ReplicatedState {
     private final Map<Integer, StoredQueue> queues = new TreeMap<>();
     private final UnfinishedMessages messages = new UnfinishedMessages();
     private final Map<Long, StoredCopies> copies = new HashMap<>();
-    private final Map<Integer, ArrayDeque<StoredMark>> marks = new TreeMap<>();
+    private final Map<StoredMark.Pool, ArrayDeque<StoredMark>> marks =
+            new TreeMap<>(
+                    Comparator.comparingInt(StoredMark.Pool::queue)
+                            .thenComparing(StoredMark.Pool::receipts));
     private final Map<StoredMark.Slot, StoredMark> series =
             RecentMap.lastAdded(MessageSeries.MAX_PER_RECEIVER);
     private final Map<String, RecentSends> origins = RecentMap.lastUsed(MAX_ORIGINS);
@@ -174,7 +175,7 @@ final class ReplicatedState {
     private void drop(int number, StreamStates.Changes changes) {
         if (queues.remove(number) != null) {
             streams.drop(number, changes);
-            marks.remove(number);
+            marks.keySet().removeIf(pool -> pool.queue() == number);
             series.keySet().removeIf(slot -> slot.queue() == number);
             messages.removeQueue(number);
             copies.keySet().removeIf(ref -> !messages.contains(ref));
@@ -206,9 +207,9 @@ final class ReplicatedState {
                     before != null && before.id().compareTo(mark.id()) > 0 ? before : mark);
         } else if (has(mark.queue())) {
             ArrayDeque<StoredMark> all =
-                    marks.computeIfAbsent(mark.queue(), key -> new ArrayDeque<>());
+                    marks.computeIfAbsent(mark.pool(), key -> new ArrayDeque<>());
             all.add(mark);
-            if (all.size() > MAX_MARKS) {
+            if (all.size() > mark.pool().limit()) {
                 all.remove();
             }
         }

@@ -17,7 +17,7 @@ public final class ContentFingerprint {
 
     private ContentFingerprint() {}
 
-    public static DedupeKey of(MessageContent content) {
+    public static DedupeKey.Sha256 of(MessageContent content) {
         MessageDigest digest = Sha256.digest();
         text(digest, content.topic().orElse(""));
         text(digest, content.payload().contentType());

@@ -24,7 +24,8 @@ public sealed interface DedupeKey {
         MESSAGE_ID,
         GIVEN,
         FINGERPRINT,
-        SERIES
+        SERIES,
+        RECEIPT
     }
 
     /** Parses a stored key. */
@@ -33,6 +34,10 @@ public sealed interface DedupeKey {
             case MESSAGE_ID -> new MessageId(Ulid.parse(text));
             case GIVEN -> new Given(text);
             case SERIES -> new InSeries(Ulid.parse(text), MessageSeries.Rule.NEXT);
+            case RECEIPT -> {
+                ByteBuffer in = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
+                yield new Receipt(in.getLong(), in.getLong(), in.getLong());
+            }
             case FINGERPRINT -> {
                 ByteBuffer sum = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
                 yield new Sha256(sum.getLong(), sum.getLong(), sum.getLong(), sum.getLong());
@@ -85,6 +90,27 @@ public sealed interface DedupeKey {
         @Override
         public String text() {
             return id.toString();
+        }
+    }
+
+    /**
+     * The proof that a queue has had a message which a merge may bring again. No send has this key.
+     *
+     * @param epoch a receipt cancels all of its queue that have a lower one
+     * @param print tells apart the messages with one id
+     * @param groups the groups that have had it, one bit each; 0 if the receipt only cancels
+     */
+    record Receipt(long epoch, long print, long groups) implements DedupeKey {
+        @Override
+        public Kind kind() {
+            return Kind.RECEIPT;
+        }
+
+        @Override
+        public String text() {
+            ByteBuffer out = ByteBuffer.allocate(3 * Long.BYTES);
+            out.putLong(epoch).putLong(print).putLong(groups);
+            return Base64.getUrlEncoder().withoutPadding().encodeToString(out.array());
         }
     }
 

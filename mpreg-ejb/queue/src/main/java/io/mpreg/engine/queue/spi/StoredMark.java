@@ -18,6 +18,9 @@ public record StoredMark(int queue, DedupeKey key, Ulid id, long until) {
     /** The number of marks that a queue remembers; those that end first are forgotten first. */
     public static final int MAX_PER_QUEUE = 100_000;
 
+    /** The number of receipts that a queue remembers besides: four batches of a merge. */
+    public static final int MAX_RECEIPTS = 8_192;
+
     public StoredMark {
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(id, "id");
@@ -31,6 +34,21 @@ public record StoredMark(int queue, DedupeKey key, Ulid id, long until) {
     public static StoredMark ofSeries(int queue, Ulid id) {
         return new StoredMark(
                 queue, new DedupeKey.InSeries(id, MessageSeries.Rule.NEXT), id, Deadlines.NEVER);
+    }
+
+    /** The expiring marks that share a limit. Receipts last long, and must not displace keys. */
+    public record Pool(int queue, boolean receipts) {
+        public int limit() {
+            return receipts ? MAX_RECEIPTS : MAX_PER_QUEUE;
+        }
+    }
+
+    public Pool pool() {
+        return new Pool(queue, isReceipt());
+    }
+
+    public boolean isReceipt() {
+        return key.kind() == DedupeKey.Kind.RECEIPT;
     }
 
     public boolean isOfSeries() {

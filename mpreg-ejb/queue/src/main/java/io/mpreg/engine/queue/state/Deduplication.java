@@ -46,6 +46,8 @@ public final class Deduplication {
     /** Null until the queue gets a message of a series. */
     private @Nullable SeriesKeys series;
 
+    private @Nullable MergeReceipts receipts;
+
     public Deduplication(QueueSettings settings) {
         this.dedupe = settings.dedupe();
         this.window = Deadlines.millis(settings.dedupeWindow());
@@ -61,6 +63,13 @@ public final class Deduplication {
             series = new SeriesKeys();
         }
         return series;
+    }
+
+    public MergeReceipts receipts() {
+        if (receipts == null) {
+            receipts = new MergeReceipts();
+        }
+        return receipts;
     }
 
     /** Returns whether a message with these terms has any keys. */
@@ -143,6 +152,11 @@ public final class Deduplication {
         // The sender measured ageMs before its request travelled here, so the real age is higher.
         // Keep a tenth of the span as a margin.
         return ageMs < span / 10 * 9;
+    }
+
+    /** Returns whether the latest send of a series is among its first since the queue opened. */
+    public boolean isAmongFirst(DedupeKey.InSeries place) {
+        return series().isAmongFirst(place);
     }
 
     /** Returns whether a message from another part of the queue has been in this part too. */

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * step. They leave out the retained messages of a stream, which move as files.
  *
  * @param messages the unfinished messages and the dead letters, in the order of delivery
- * @param marks the deduplication keys whose window is open, apart from those of the messages
+ * @param marks the receipts, and the deduplication keys whose window is open, apart from those of
+ *     the messages
  */
 public record QueueContents(List<Message> messages, List<StoredMark> marks) {
     /** A message as recovery would find it. */
@@ -73,7 +74,9 @@ public record QueueContents(List<Message> messages, List<StoredMark> marks) {
         Deduplication keys = state.deduplication();
         Map<Ulid, List<DedupeKey>> derived = new HashMap<>();
         all(state).forEach(copy -> derived.put(copy.id(), keys.windowed(copy.terms, copy.id())));
-        return keys.openMarks(queue, state.now(), millis).stream()
+        return Stream.concat(
+                        keys.openMarks(queue, state.now(), millis).stream(),
+                        keys.receipts().marks(queue, millis).stream())
                 .filter(mark -> !derived.getOrDefault(mark.id(), List.of()).contains(mark.key()))
                 .toList();
     }

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** The progress of each {@link MessageSeries} in one queue. Guarded by the queue's lock. */
 final class SeriesKeys {
 
+    /** The number of messages that a sender is taken to repeat at a new home. */
+    private static final int FIRST = 16;
+
     private final Map<Long, Progress> all = RecentMap.lastUsed(MessageSeries.MAX_PER_RECEIVER);
 
     private static final class Progress {
@@ -34,6 +37,9 @@ final class SeriesKeys {
 
         /** Whether the messages go to a stream, where they end as soon as they are stored. */
         boolean appends;
+
+        /** The sends since the queue has opened, without those that have failed. */
+        long sends;
 
         NavigableMap<Ulid, FirstSend> of(InSeries key) {
             return key.rule() == MessageSeries.Rule.EXTRA ? extras : open;
@@ -91,6 +97,7 @@ final class SeriesKeys {
     void add(InSeries key, FirstSend send, boolean pinned) {
         Progress series = progress(key.id());
         if (pinned || key.rule() != MessageSeries.Rule.EXTRA) {
+            series.sends++;
             series.appends |= !pinned;
             series.of(key).putIfAbsent(key.id(), send);
         }
@@ -98,7 +105,14 @@ final class SeriesKeys {
 
     /** Forgets a send that has failed. */
     void withdraw(InSeries key, FirstSend send) {
-        progress(key.id()).of(key).remove(key.id(), send);
+        Progress series = progress(key.id());
+        if (series.of(key).remove(key.id(), send)) {
+            series.sends--;
+        }
+    }
+
+    boolean isAmongFirst(InSeries key) {
+        return progress(key.id()).sends <= FIRST;
     }
 
     /** Notes that a stored message has ended, in whichever way. */

@@ -4,6 +4,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.engine.journal.Journal;
 import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.SyncLevel;
+import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.time.MessageSeries;
 import io.mpreg.engine.time.Platform;
@@ -14,13 +15,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes and expires deduplication marks. Messages that are released together share one record,
  * which is written before the release and lives as long as its last mark. Beyond {@link
- * #MAX_MARKS}, the marks that expire first are dropped.
+ * #MAX_MARKS}, the marks that expire first are dropped. Receipts have records of their own, and a
+ * limit for each queue.
  *
  * <p><b>Threads.</b> Thread-safe; never blocks.
  */
@@ -35,13 +39,8 @@ final class MarkWriter {
     private final Journal journal;
     private final Platform platform;
     final SeriesMarks series;
-    private final Object lock = new Object();
-
-    // Guarded by lock.
-    private final PriorityQueue<Kept> records =
-            new PriorityQueue<>(Comparator.comparingLong(Kept::until));
-    private long count;
-    private boolean awaited;
+    private final Shelf keys = new Shelf(MAX_MARKS);
+    private final Map<Integer, Shelf> receipts = new ConcurrentHashMap<>();
 
     MarkWriter(OpenJournal work, Journal journal, Platform platform) {
         this.work = work;
@@ -50,9 +49,15 @@ final class MarkWriter {
         this.series = new SeriesMarks(journal, work::discard);
     }
 
-    /** Registers a recovered record. */
+    /** Registers a record of the journal. */
     void known(Kept record) {
-        keep(record.position, record.marks, record.until);
+        // Twice the limit, because records go as a whole and their counts are rounded up.
+        Shelf shelf =
+                record.pool.receipts()
+                        ? receipts.computeIfAbsent(
+                                record.pool.queue(), any -> new Shelf(2 * StoredMark.MAX_RECEIPTS))
+                        : keys;
+        shelf.keep(record);
     }
 
     /**
@@ -68,7 +73,12 @@ final class MarkWriter {
                     .forEach(mark -> series.write(mark, level));
             expiring = marks.stream().filter(mark -> !mark.isOfSeries()).toList();
         }
-        if (!expiring.isEmpty()) {
+        if (expiring.stream().anyMatch(StoredMark::isReceipt)) {
+            expiring.stream()
+                    .collect(Collectors.groupingBy(StoredMark::pool))
+                    .values()
+                    .forEach(ofPool -> writeExpiring(ofPool, level));
+        } else if (!expiring.isEmpty()) {
             writeExpiring(expiring, level);
         }
     }
@@ -76,59 +86,87 @@ final class MarkWriter {
     private void writeExpiring(List<StoredMark> marks, SyncLevel level) {
         long until = marks.stream().mapToLong(StoredMark::until).max().orElse(0);
         List<byte[]> forms = MarkRecord.write(marks);
+        // A full journal must take a cancellation, or its queue could not leave.
+        boolean urgent =
+                marks.size() == 1
+                        && marks.get(0).key() instanceof DedupeKey.Receipt receipt
+                        && receipt.groups() == 0;
         for (byte[] form : forms) {
             long position =
-                    journal.tryAppend(
-                            JournalStore.MARKS, form, NOTHING, level, AppendListener.IGNORED);
-            keep(position, marks.size() / forms.size() + 1, until);
+                    urgent
+                            ? journal.tryNote(
+                                    JournalStore.MARKS, form, level, AppendListener.IGNORED)
+                            : journal.tryAppend(
+                                    JournalStore.MARKS,
+                                    form,
+                                    NOTHING,
+                                    level,
+                                    AppendListener.IGNORED);
+            known(new Kept(position, marks.size() / forms.size() + 1, until, marks.get(0).pool()));
         }
     }
 
-    private void keep(long position, int marks, long until) {
-        synchronized (lock) {
-            records.add(new Kept(position, marks, until));
-            count += marks;
-        }
-        releaseExpired();
-    }
+    /** Records that share a limit of marks. */
+    private final class Shelf {
+        private final int limit;
+        private final Object lock = new Object();
 
-    /*
-     * Releases the expired records and, while there are more than MAX_MARKS marks, those that
-     * expire next. Then schedules the next run.
-     */
-    private void releaseExpired() {
-        List<Kept> over = new ArrayList<>(0);
-        Duration next = Duration.ZERO;
-        synchronized (lock) {
-            long now = platform.clock().millis();
-            Kept first;
-            while ((first = records.peek()) != null && (first.until <= now || count > MAX_MARKS)) {
-                over.add(records.remove());
-                count -= first.marks;
+        // Guarded by lock.
+        private final PriorityQueue<Kept> records =
+                new PriorityQueue<>(Comparator.comparingLong(Kept::until));
+        private long count;
+        private boolean awaited;
+
+        Shelf(int limit) {
+            this.limit = limit;
+        }
+
+        void keep(Kept record) {
+            synchronized (lock) {
+                records.add(record);
+                count += record.marks;
             }
-            if (first != null && !awaited) {
-                awaited = true;
-                next = Duration.ofMillis(first.until - now);
+            releaseExpired();
+        }
+
+        /*
+         * Releases the expired records and, while there are too many marks, those that
+         * expire next. Then schedules the next run.
+         */
+        private void releaseExpired() {
+            List<Kept> over = new ArrayList<>(0);
+            Duration next = Duration.ZERO;
+            synchronized (lock) {
+                long now = platform.clock().millis();
+                Kept first;
+                while ((first = records.peek()) != null && (first.until <= now || count > limit)) {
+                    over.add(records.remove());
+                    count -= first.marks;
+                }
+                if (first != null && !awaited) {
+                    awaited = true;
+                    next = Duration.ofMillis(first.until - now);
+                }
+            }
+            for (Kept kept : over) {
+                work.discard(kept.position);
+            }
+            if (!next.isZero()) {
+                Duration wait = next.compareTo(MIN_WAIT) < 0 ? MIN_WAIT : next;
+                platform.timers().schedule(wait, this::again);
             }
         }
-        for (Kept kept : over) {
-            work.discard(kept.position);
-        }
-        if (!next.isZero()) {
-            Duration wait = next.compareTo(MIN_WAIT) < 0 ? MIN_WAIT : next;
-            platform.timers().schedule(wait, this::again);
+
+        private void again() {
+            synchronized (lock) {
+                awaited = false;
+            }
+            releaseExpired();
         }
     }
 
-    private void again() {
-        synchronized (lock) {
-            awaited = false;
-        }
-        releaseExpired();
-    }
-
-    /** A record with the number of its marks, and the end of the last one. */
-    record Kept(long position, int marks, long until) {}
+    /** A record with the number of its marks, the end of the last one, and the first one's pool. */
+    record Kept(long position, int marks, long until, StoredMark.Pool pool) {}
 
     /**
      * Writes the marks of {@link MessageSeries}. Each has a record of its own, which the next mark

@@ -35,15 +35,15 @@ final class QueueReplay implements ReplayListener {
     private final Map<Long, Latest<StoredCopies>> states = new HashMap<>();
     private final RecoveredMessages messages = new RecoveredMessages();
     private final Map<Long, List<Integer>> replaced = new HashMap<>();
-    private final Map<Integer, List<StoredMark>> marks = new TreeMap<>();
+    private final Map<StoredMark.Pool, List<StoredMark>> marks = new LinkedHashMap<>();
     private final List<MarkWriter.Kept> markRecords = new ArrayList<>();
     private final Map<Long, StoredMark> seriesRecords = new LinkedHashMap<>();
     private final List<Long> superseded = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
     private final StreamReplay streams = new StreamReplay();
 
-    /** The marks within the records of messages, by queue. */
-    private final Map<Integer, List<StoredMark>> carried = new TreeMap<>();
+    /** The marks within the records of messages. */
+    private final Map<StoredMark.Pool, List<StoredMark>> carried = new LinkedHashMap<>();
 
     /** The batches that a crash has left unfinished, by number. */
     private final Map<Long, Intent> intents = new HashMap<>();
@@ -100,7 +100,9 @@ final class QueueReplay implements ReplayListener {
             return;
         }
         long until = found.stream().mapToLong(StoredMark::until).max().orElse(0);
-        markRecords.add(new MarkWriter.Kept(position, found.size(), until));
+        StoredMark.Pool pool =
+                found.isEmpty() ? new StoredMark.Pool(0, false) : found.get(0).pool();
+        markRecords.add(new MarkWriter.Kept(position, found.size(), until, pool));
         found.forEach(this::remember);
     }
 
@@ -112,21 +114,21 @@ final class QueueReplay implements ReplayListener {
      * Trims the deduplication marks during the replay. The journal may have ten times as many as a
      * queue keeps, and collecting them all could exhaust the heap.
      */
-    private static void remember(Map<Integer, List<StoredMark>> all, StoredMark mark) {
-        List<StoredMark> ofQueue = all.computeIfAbsent(mark.queue(), queue -> new ArrayList<>());
+    private static void remember(Map<StoredMark.Pool, List<StoredMark>> all, StoredMark mark) {
+        List<StoredMark> ofQueue = all.computeIfAbsent(mark.pool(), pool -> new ArrayList<>());
         ofQueue.add(mark);
-        if (ofQueue.size() >= StoredMark.MAX_PER_QUEUE * 3 / 2) {
-            keepLast(ofQueue);
+        if (ofQueue.size() >= mark.pool().limit() * 3 / 2) {
+            keepLast(mark.pool(), ofQueue);
         }
     }
 
     /*
-     * Sorts a queue's deduplication marks by expiry, and keeps only the MAX_PER_QUEUE that expire
+     * Sorts a queue's deduplication marks by expiry, and keeps only those that expire
      * last.
      */
-    private static void keepLast(List<StoredMark> ofQueue) {
+    private static void keepLast(StoredMark.Pool pool, List<StoredMark> ofQueue) {
         ofQueue.sort(Comparator.comparingLong(StoredMark::until));
-        ofQueue.subList(0, Math.max(0, ofQueue.size() - StoredMark.MAX_PER_QUEUE)).clear();
+        ofQueue.subList(0, Math.max(0, ofQueue.size() - pool.limit())).clear();
     }
 
     private <K, T> void keepLatest(Map<K, Latest<T>> all, K key, JournalRecord entry, T value) {
@@ -173,8 +175,8 @@ final class QueueReplay implements ReplayListener {
                         });
         seriesRecords.values().forEach(recovery::mark);
         seriesRecords.forEach(work.marks.series::known);
-        carried.forEach((queue, some) -> completeMarks(work, queue, some, elapsed.now()));
-        marks.values().forEach(QueueReplay::keepLast);
+        carried.forEach((pool, some) -> completeMarks(work, pool, some, elapsed.now()));
+        marks.forEach(QueueReplay::keepLast);
         marks.values().forEach(ofQueue -> ofQueue.forEach(recovery::mark));
         marks.clear();
         markRecords.forEach(work.marks::known);
@@ -222,10 +224,11 @@ final class QueueReplay implements ReplayListener {
      * A deduplication mark inside a message is also written as a record of its own, to outlast the
      * message. A crash may have come between the two writes, so write the missing records now.
      */
-    private void completeMarks(OpenJournal work, int queue, List<StoredMark> some, long now) {
+    private void completeMarks(
+            OpenJournal work, StoredMark.Pool pool, List<StoredMark> some, long now) {
         Set<StoredMark> missing = new LinkedHashSet<>(some);
         missing.removeIf(mark -> mark.until() <= now);
-        marks.getOrDefault(queue, List.of()).forEach(missing::remove);
+        marks.getOrDefault(pool, List.of()).forEach(missing::remove);
         missing.forEach(this::remember);
         try {
             work.marks.write(List.copyOf(missing), SyncLevel.DISK);

@@ -44,6 +44,14 @@ public final class HeapQueueDisk {
     /** The number of messages at which the disk refuses more. */
     public int capacity = Integer.MAX_VALUE;
 
+    /** The number of further messages that the disk takes. */
+    int refusesAfter = Integer.MAX_VALUE;
+
+    /** Returns whether the disk has a kind of mark that 0.4.0 cannot read. */
+    boolean hasReceipts() {
+        return marks.stream().anyMatch(StoredMark::isReceipt);
+    }
+
     public int size() {
         return messages.size();
     }
@@ -165,7 +173,7 @@ public final class HeapQueueDisk {
         }
 
         private void refuseIfFull() {
-            if (size() >= capacity) {
+            if (size() >= capacity || refusesAfter-- <= 0) {
                 throw MpregException.of(ErrorCode.STORAGE_FULL, "the disk is full");
             }
         }
@@ -194,7 +202,13 @@ public final class HeapQueueDisk {
         public void put(StoredMessage message, Durability level, Progress progress) {
             refuseIfFull();
             long ref = ++refs;
-            write(ref, progress, () -> messages.put(ref, message));
+            write(
+                    ref,
+                    progress,
+                    () -> {
+                        messages.put(ref, message);
+                        message.mark().ifPresent(marks::add);
+                    });
         }
 
         @Override
@@ -209,6 +223,22 @@ public final class HeapQueueDisk {
                     ref,
                     progress,
                     () -> {
+                        keys.stream()
+                                .filter(StoredMark::isOfSeries)
+                                .forEach(
+                                        later ->
+                                                marks.removeIf(
+                                                        mark ->
+                                                                mark.isOfSeries()
+                                                                        && mark.slot()
+                                                                                .equals(
+                                                                                        later
+                                                                                                .slot())
+                                                                        && mark.id()
+                                                                                        .compareTo(
+                                                                                                later
+                                                                                                        .id())
+                                                                                < 0));
                         marks.addAll(keys);
                         messages.remove(ref);
                     });

@@ -7,9 +7,11 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueRecovery;
+import io.mpreg.engine.queue.live.ReceiptBook;
 import io.mpreg.engine.queue.live.RecordTable;
 import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -58,8 +61,15 @@ final class BatchImport {
 
     private final List<Part> parts = new ArrayList<>();
 
+    /** The receipts that no stored message carries. */
+    private final List<StoredMark> looseReceipts = new ArrayList<>();
+
     /** A message as it is stored here: all waiting copies, or one dead letter. */
-    private record Part(StoredMessage message, StoredCopies copies, CompletableFuture<Long> ref) {}
+    private record Part(
+            StoredMessage message,
+            StoredCopies copies,
+            CompletableFuture<Long> ref,
+            Optional<StoredMark> receipt) {}
 
     BatchImport(LiveQueue queue, TransferBatch batch) {
         this.queue = queue;
@@ -69,7 +79,8 @@ final class BatchImport {
     }
 
     /**
-     * Stores the batch, all of it or nothing, and makes it deliverable.
+     * Stores the batch and makes it deliverable. After a failure, only the messages that were
+     * stored with a receipt stay.
      *
      * @param known the messages that an earlier attempt has stored
      */
@@ -84,6 +95,7 @@ final class BatchImport {
         Map<Ulid, List<QueueContents.Message>> present = present();
         List<StoredMark> marks =
                 batch.marks().stream()
+                        .filter(mark -> !mark.isReceipt())
                         .map(
                                 mark ->
                                         new StoredMark(
@@ -111,9 +123,10 @@ final class BatchImport {
                 .whenCompleteAsync(
                         (stored, failure) -> {
                             if (failure == null) {
+                                inheritReceipts();
                                 accept(marks);
                             } else {
-                                parts.forEach(part -> part.ref.thenAccept(this::discard));
+                                acceptPartly();
                             }
                         },
                         workers);
@@ -192,13 +205,19 @@ final class BatchImport {
     private void split(TransferBatch.Moved one, List<QueueContents.Message> twins) {
         StoredHead head = one.message().head();
         if (head.terms().isDirected()) {
-            if (twins.stream()
-                    .noneMatch(
-                            twin ->
-                                    twin.head().addressees().equals(head.addressees())
-                                            && twin.copies().dead().equals(one.copies().dead()))) {
-                put(one.message(), queue.receivers(), one.copies());
-            }
+            boolean present =
+                    twins.stream()
+                            .anyMatch(
+                                    twin ->
+                                            twin.head().addressees().equals(head.addressees())
+                                                    && twin.copies()
+                                                            .dead()
+                                                            .equals(one.copies().dead()));
+            take(
+                    one.message(),
+                    ReceiptBook.EVERY_GROUP,
+                    present ? 0 : queue.receivers(),
+                    one.copies());
             return;
         }
         long waiting = 0;
@@ -211,18 +230,74 @@ final class BatchImport {
             if (cause == null) {
                 waiting |= here(group);
                 failures = failed == null ? failures : failures.failed(bit, failed);
-            } else if (twins.stream()
-                    .noneMatch(twin -> cause.equals(twin.copies().dead().get(bit)))) {
-                put(one.message(), 1L << bit, StoredCopies.FRESH.dead(bit, cause));
+            } else {
+                boolean present =
+                        twins.stream()
+                                .anyMatch(twin -> cause.equals(twin.copies().dead().get(bit)));
+                take(
+                        one.message(),
+                        1L << bit,
+                        present ? 0 : 1L << bit,
+                        StoredCopies.FRESH.dead(bit, cause));
             }
         }
         long lacking = waiting == 0 ? 0 : waiting | others;
         for (QueueContents.Message twin : twins) {
             lacking &= ~twin.head().groups();
         }
-        if (lacking != 0 && !isDuplicate(head)) {
-            put(one.message(), lacking, failures);
+        if (waiting != 0) {
+            take(
+                    one.message(),
+                    waiting | others,
+                    lacking == 0 || isDuplicate(head) ? 0 : lacking,
+                    failures);
         }
+    }
+
+    /**
+     * Stores a message for those of its groups that have not had it.
+     *
+     * @param lacking the groups for which the queue does not hold it now
+     */
+    private void take(StoredMessage message, long groups, long lacking, StoredCopies copies) {
+        if (!parts.isEmpty() && parts.get(parts.size() - 1).ref.isCompletedExceptionally()) {
+            // No message may overtake a refused one.
+            return;
+        }
+        DeadLetterCause cause = copies.dead().values().stream().findAny().orElse(null);
+        ReceiptBook.Entry entry =
+                batch.handOver()
+                        ? new ReceiptBook.Entry(groups, Optional.empty())
+                        : ReceiptBook.find(queue, message, groups, cause);
+        if ((lacking & entry.lacking()) == 0) {
+            entry.receipt().ifPresent(looseReceipts::add);
+        } else {
+            put(message, lacking & entry.lacking(), copies, entry);
+        }
+    }
+
+    /* The sender's receipts follow its last message, so they are true of this queue too. */
+    private void inheritReceipts() {
+        for (StoredMark mark : batch.marks()) {
+            if (mark.key() instanceof DedupeKey.Receipt receipt && ReceiptBook.isKeptBy(queue)) {
+                long had = allHere(receipt.groups());
+                queue.call(
+                                state ->
+                                        state.deduplication()
+                                                .receipts()
+                                                .inherit(queue.number(), mark, had))
+                        .ifPresent(looseReceipts::add);
+            }
+        }
+    }
+
+    private long allHere(long theirs) {
+        return theirs == ReceiptBook.EVERY_GROUP
+                ? theirs
+                : groups.entrySet().stream()
+                        .filter(group -> (theirs & 1L << group.getKey()) != 0)
+                        .mapToLong(Map.Entry::getValue)
+                        .reduce(0, (a, b) -> a | b);
     }
 
     /*
@@ -249,7 +324,8 @@ final class BatchImport {
         return known;
     }
 
-    private void put(StoredMessage from, long receivers, StoredCopies copies) {
+    private void put(
+            StoredMessage from, long receivers, StoredCopies copies, ReceiptBook.Entry entry) {
         StoredHead head = from.head();
         StoredMessage message =
                 new StoredMessage(
@@ -261,7 +337,13 @@ final class BatchImport {
                                 receivers,
                                 head.addressees()),
                         from.content());
-        parts.add(new Part(message, copies, write(result -> store.put(message, level, result))));
+        StoredMessage marked = entry.onto(message, queue);
+        parts.add(
+                new Part(
+                        marked,
+                        copies,
+                        write(result -> store.put(marked, level, result)),
+                        entry.receipt()));
     }
 
     /** Stores the failures, dead letters and acknowledgements of a message. */
@@ -286,7 +368,32 @@ final class BatchImport {
         return result;
     }
 
+    /* A stored receipt cannot be taken back, so its message has to stay. */
+    private void acceptPartly() {
+        parts.removeIf(part -> part.ref.isCompletedExceptionally());
+        parts.stream()
+                .filter(part -> part.receipt.isEmpty())
+                .forEach(part -> discard(part.ref.join()));
+        parts.removeIf(part -> part.receipt.isEmpty());
+        if (!queue.isClosed()) {
+            accept(List.of());
+        }
+    }
+
+    private void keepReceipts() {
+        List<StoredMark> carried = new ArrayList<>();
+        for (Part part : parts) {
+            part.receipt.ifPresent(
+                    (part.message.mark().isPresent() ? carried : looseReceipts)::add);
+        }
+        queue.writer().remember(carried);
+        queue.writer().putMarks(looseReceipts);
+        ReceiptBook.add(queue, carried);
+        ReceiptBook.add(queue, looseReceipts);
+    }
+
     private void accept(List<StoredMark> marks) {
+        keepReceipts();
         QueueRecovery recovery = QueueRecovery.into(queue);
         marks.forEach(recovery::mark);
         parts.forEach(

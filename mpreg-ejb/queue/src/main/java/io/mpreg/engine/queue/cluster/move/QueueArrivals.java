@@ -16,7 +16,6 @@ import io.mpreg.engine.queue.stream.LiveStream;
 import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -42,8 +41,13 @@ final class QueueArrivals {
     private final OwnerContext context;
     private final QueueDirectory directory;
 
-    /** The last batch of each source, whose confirmation may not have arrived. */
-    private final Map<Source, CompletableFuture<Stored>> lastBatches = new ConcurrentHashMap<>();
+    /** The last batch of each source, for queues that keep no receipts or have displaced them. */
+    private final Map<Source, Stored> lastBatches = new ConcurrentHashMap<>();
+
+    /**
+     * The last import of each queue. They take turns, as two sources can have the same messages.
+     */
+    private final Map<LiveQueue, CompletableFuture<?>> imports = new ConcurrentHashMap<>();
 
     /** The sender of a kind of batches. A dead letter has the id of its retained message. */
     private record Source(LiveQueue into, String node, int number, boolean retained) {}
@@ -131,29 +135,31 @@ final class QueueArrivals {
     private CompletableFuture<Void> storeOnce(Member from, LiveQueue queue, TransferBatch batch) {
         Source source =
                 new Source(queue, from.node(), batch.definition().number(), batch.retained());
-        CompletableFuture<Stored> mine = new CompletableFuture<>();
-        CompletableFuture<Stored> before =
-                Objects.requireNonNullElse(
-                        lastBatches.put(source, mine),
-                        CompletableFuture.completedFuture(Stored.NOTHING));
-        return before.thenCompose(known -> storeAfter(known, queue, batch, mine))
-                .whenComplete((stored, failure) -> mine.complete(before.join()));
+        CompletableFuture<Boolean> mine = new CompletableFuture<>();
+        CompletableFuture<?> before = imports.put(queue, mine);
+        CompletableFuture<?> turn =
+                before == null ? CompletableFuture.completedFuture(true) : before;
+        return turn.thenCompose(over -> storeFrom(source, queue, batch))
+                .whenComplete(
+                        (stored, failure) -> {
+                            imports.remove(queue, mine);
+                            mine.complete(true);
+                        });
     }
 
-    /** Stores a batch, and completes its trace if it has left one. */
-    private CompletableFuture<Void> storeAfter(
-            Stored known, LiveQueue queue, TransferBatch batch, CompletableFuture<Stored> trace) {
+    private CompletableFuture<Void> storeFrom(Source source, LiveQueue queue, TransferBatch batch) {
+        Stored known = lastBatches.getOrDefault(source, Stored.NOTHING);
         Optional<LiveStream> stream = queue.stream();
         if (batch.retained() && stream.isPresent()) {
             RetainedImport appends = new RetainedImport(queue, stream.get(), batch);
             return appends.run(known.begin, context.workers())
                     .whenComplete(
                             (stored, failure) ->
-                                    trace.complete(new Stored(Set.of(), appends.begin())));
+                                    lastBatches.put(source, new Stored(Set.of(), appends.begin())));
         }
         Set<Ulid> ids = batch.ids();
         return new BatchImport(queue, batch)
                 .run(batch.first() ? known.ids : Set.of(), context.workers())
-                .thenRun(() -> trace.complete(new Stored(ids, -1)));
+                .thenRun(() -> lastBatches.put(source, new Stored(ids, -1)));
     }
 }

@@ -6,6 +6,7 @@ import io.mpreg.engine.queue.host.HostedQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.state.QueueState;
@@ -48,6 +49,10 @@ final class QueueMerge {
     private final QueueClosing closing;
     private final CompletableFuture<Integer> outcome = new CompletableFuture<>();
     private QueueContents contents = new QueueContents(List.of(), List.of());
+
+    /** Cancels this part's receipts, because its messages may come back in another merge. */
+    private List<StoredMark> cancellation = List.of();
+
     private int messagesMoved;
     private int marksMoved;
     private int retainedMoved;
@@ -97,7 +102,9 @@ final class QueueMerge {
                 new QueueContents(
                         Objects.requireNonNull(moves.get(true)),
                         since == Long.MIN_VALUE ? all.marks() : List.of());
-        release(Objects.requireNonNull(moves.get(false)))
+        CompletableFuture.completedFuture(cancellation)
+                .thenAccept(queue.shared().store::putMarks)
+                .thenCompose(cancelled -> release(Objects.requireNonNull(moves.get(false))))
                 .thenComposeAsync(deleted -> beginLog(), context.workers())
                 .thenApply(begun -> false)
                 .whenCompleteAsync(this::released, context.workers());
@@ -111,6 +118,8 @@ final class QueueMerge {
     private QueueContents takeContents(QueueState state) {
         QueueContents all = QueueContents.of(state, queue.number(), context.shared().millis());
         cursors = queue.stream().isPresent() ? state.streamGroups().export() : List.of();
+        cancellation =
+                state.deduplication().receipts().cancellation(queue.number()).stream().toList();
         return all;
     }
 
@@ -243,8 +252,8 @@ final class QueueMerge {
     }
 
     private void reopen() {
-        var unused =
-                closing.reopen(
-                        queue.definition(), new QueueContents(rest(), contents.marks()), cursors);
+        List<StoredMark> marks =
+                Stream.concat(contents.marks().stream(), cancellation.stream()).toList();
+        var unused = closing.reopen(queue.definition(), new QueueContents(rest(), marks), cursors);
     }
 }

@@ -4,9 +4,11 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.ReceiptBook;
 import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.StoredHead;
+import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.stream.LiveStream;
@@ -21,8 +23,8 @@ import java.util.function.Function;
 
 /**
  * Appends a batch of another part's retained messages to a stream of this node, with new offsets.
- * An append cannot be taken back, so a repeated batch is compared with the log. A group skips the
- * messages that it had settled in the other part.
+ * An append cannot be taken back, so a repeated batch is compared with the log and the receipts. A
+ * group skips the messages that it had settled in the other part.
  *
  * <p><b>Threads.</b> Used by one worker at a time.
  */
@@ -37,6 +39,7 @@ final class RetainedImport {
     private final LiveStream stream;
     private final StreamStore log;
     private final TransferBatch batch;
+    private final Map<Integer, List<StoredMark>> receipts = new HashMap<>();
     private long begin;
 
     RetainedImport(LiveQueue queue, LiveStream stream, TransferBatch batch) {
@@ -90,7 +93,13 @@ final class RetainedImport {
         for (int i = 0; i < batch.messages().size(); i++) {
             StoredMessage message = batch.messages().get(i).message();
             if (!offsets.containsKey(i) && !isDuplicate(message.head())) {
-                WriteResult write = append(message);
+                ReceiptBook.Entry entry = ReceiptBook.findRetained(queue, message);
+                if (entry.lacking() == 0 && batch.first()) {
+                    continue;
+                }
+                List<StoredMark> receipt = entry.onto(message, queue).mark().stream().toList();
+                receipts.put(i, receipt);
+                WriteResult write = append(message, receipt);
                 offsets.put(i, write);
                 if (write.isCompletedExceptionally()) {
                     break;
@@ -107,6 +116,7 @@ final class RetainedImport {
         offsets.forEach(
                 (i, offset) -> {
                     if (offset.isDone() && !offset.isCompletedExceptionally()) {
+                        ReceiptBook.add(queue, receipts.getOrDefault(i, List.of()));
                         for (ConsumerName by : batch.messages().get(i).copies().acknowledged()) {
                             byGroup.computeIfAbsent(by.group(), any -> new ArrayList<>())
                                     .add(offset.join());
@@ -160,7 +170,7 @@ final class RetainedImport {
                                 state.deduplication().hasHad(head.terms(), head.id(), state.now()));
     }
 
-    private WriteResult append(StoredMessage from) {
+    private WriteResult append(StoredMessage from, List<StoredMark> receipt) {
         StoredHead head = from.head();
         StoredMessage message =
                 new StoredMessage(
@@ -168,7 +178,7 @@ final class RetainedImport {
                         from.content());
         WriteResult result = new WriteResult();
         try {
-            log.append(message, List.of(), queue.settings().durability(), result, false);
+            log.append(message, receipt, queue.settings().durability(), result, false);
         } catch (MpregException e) {
             result.failed(e);
         }

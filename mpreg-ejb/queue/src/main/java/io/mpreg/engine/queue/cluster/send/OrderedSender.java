@@ -113,16 +113,18 @@ public final class OrderedSender implements OrderedSends {
     }
 
     private static QueueSend plain(Send send) {
-        return new QueueSend(
-                send.id(),
-                send.content(),
-                send.terms(),
-                send.ownLife(),
-                !send.moveKey().isEmpty(),
-                "",
-                send.moveKey(),
-                send.repeatAfterMs(),
-                send.additional());
+        QueueSend plain =
+                new QueueSend(
+                        send.id(),
+                        send.content(),
+                        send.terms(),
+                        send.ownLife(),
+                        !send.moveKey().isEmpty(),
+                        "",
+                        send.moveKey(),
+                        send.repeatAfterMs(),
+                        send.additional());
+        return send.once() ? plain.once() : plain;
     }
 
     @Override
@@ -222,7 +224,7 @@ public final class OrderedSender implements OrderedSends {
     }
 
     /*
-     * Wraps a send for a holding queue. That queue deduplicates EXACTLY_ONCE messages itself,
+     * Wraps a send for a holding queue. That queue deduplicates it itself,
      * because a duplicate might reach the target only after the target's window has closed.
      */
     @Override
@@ -238,7 +240,9 @@ public final class OrderedSender implements OrderedSends {
         return new QueueSend(
                 send.id(),
                 Parking.wrapped(send.content(), Headers.NONE, new Payload(CONTENT_TYPE, bytes)),
-                send.terms().guarantee() == Guarantee.EXACTLY_ONCE ? ONCE : DeliveryTerms.PLAIN,
+                send.terms().guarantee() == Guarantee.EXACTLY_ONCE || send.isOnce()
+                        ? ONCE
+                        : DeliveryTerms.PLAIN,
                 true);
     }
 

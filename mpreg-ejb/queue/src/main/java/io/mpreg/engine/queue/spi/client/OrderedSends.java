@@ -38,6 +38,7 @@ public interface OrderedSends {
      * @param repeatAfterMs the time since an attempt with that key whose outcome is unknown; 0 if
      *     there was none
      * @param additional true for the copy of a fan-out, which a queue with only orphans may miss
+     * @param once true if an earlier such send with its id makes it a duplicate
      */
     record Send(
             String queue,
@@ -49,7 +50,8 @@ public interface OrderedSends {
             boolean repeat,
             String moveKey,
             long repeatAfterMs,
-            boolean additional) {
+            boolean additional,
+            boolean once) {
         /** Creates a send that comes from no other queue. */
         public Send(
                 String queue,
@@ -59,7 +61,7 @@ public interface OrderedSends {
                 boolean ownLife,
                 @Nullable Permissions creator,
                 boolean repeat) {
-            this(queue, id, content, terms, ownLife, creator, repeat, "", 0, false);
+            this(queue, id, content, terms, ownLife, creator, repeat, "", 0, false, false);
         }
 
         /** Returns this send after an attempt that may have stored it. */
@@ -74,7 +76,24 @@ public interface OrderedSends {
                     true,
                     moveKey,
                     repeatAfterMs,
-                    additional);
+                    additional,
+                    once);
+        }
+
+        /** Returns this send as one that its queue takes once, whatever its guarantee. */
+        public Send onlyOnce() {
+            return new Send(
+                    queue,
+                    id,
+                    content,
+                    terms,
+                    ownLife,
+                    creator,
+                    repeat,
+                    moveKey,
+                    repeatAfterMs,
+                    additional,
+                    true);
         }
     }
 
