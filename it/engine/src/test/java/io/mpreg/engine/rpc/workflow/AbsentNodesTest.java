@@ -71,18 +71,18 @@ class AbsentNodesTest extends ClusterFixture {
     @Test
     void aTimeOutWaitsForTheNodeThatKeepsItsEvent() {
         edition = "0.5";
-        form("ac");
+        start();
         submit("c", "w", echo("paid", Ref.event("paid").within(Duration.ofSeconds(30))));
         lab.cutPower("c");
         lab.pass(15_000);
         lab.publish("a", "paid", 1);
         lab.pass(2_000);
-        lab.cutPower("a");
+        lab.cutPower("b");
         lab.launch("c");
         lab.pass(100_000);
-        assertThat(status("w").reason()).contains("its wait for 'paid' is over, but cannot end");
+        assertThat(status("w").reason()).contains("node 'b' is away, and may keep an event");
 
-        lab.start("a").pass(70_000);
+        lab.start("b").pass(70_000);
         assertThat(steps("w")).containsExactly("1");
     }
 
