@@ -544,6 +544,9 @@ function demandOf(op, fields) {
   if (op === "rpc.signal" && fields.signalId != null) {
     return { field: "signalId", feature: "workflowOptions", what: "the ids of signals" };
   }
+  if (op === "rpc.decide") {
+    return { field: "decision", feature: "workflowOptions", what: "decisions" };
+  }
   if (op === "subscribe" && fields.selector) {
     return { field: "selector", feature: "selectors", what: "selectors" };
   }
@@ -1184,14 +1187,23 @@ export class Mpreg {
       /** Makes the calls now that wait for their next try. @returns {Promise<boolean>} whether there were any */
       retry: async () => (await ask("retry")).retried,
       /**
-       * Goes on without a command that waits, which then has the value null. While the request compensates, gives up the
-       * command's compensation.
+       * Goes on without a step that waits, which then has the value null. While the workflow compensates, gives up the
+       * step's compensation.
        *
        * @param {string} command
-       * @returns {Promise<boolean>} false if the request is not open
+       * @returns {Promise<boolean>} false if the workflow is not open
        */
       skip: async (command) => (await ask("skip", { command })).skipped,
-      /** Starts no further command, and runs the compensations that are due. @returns {Promise<boolean>} false if it is not open */
+      /**
+       * Gives a verdict on a step or its compensation, or edits its arguments.
+       *
+       * @param {"TRY_NOW"|"EDIT"|"DONE"|"NOT_DONE"|"SKIP"} decision
+       * @param {{step?: string, compensation?: boolean, payload?: any, args?: any[], setArgs?: Record<string, any>}} [fields] `payload`
+       *   is the value of a step that is done; `args` replaces all positional arguments, and `setArgs` single ones by name or position
+       * @returns {Promise<boolean>} false if the workflow is not open, or has nothing to try now
+       */
+      decide: async (decision, fields = {}) => (await ask("decide", { ...fields, decision })).decided,
+      /** Starts no further step, and runs the compensations that are due. @returns {Promise<boolean>} false if it is not open */
       cancel: () => this.cancel(requestId),
     };
   }

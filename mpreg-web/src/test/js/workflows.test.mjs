@@ -191,6 +191,17 @@ test("an unknown edition or value is refused", async () => {
   await assert.rejects(current().connect({ strictIds: "false" }), { details: { field: "strictIds" } });
 });
 
+test("a decision goes only to a node that knows it", async () => {
+  const send = async (...features) => {
+    const it = node({ hello: () => ({ features: ["workflows", ...features] }), "rpc.decide": () => ({ decided: true }) });
+    const decided = await (await it.connect()).workflow("w").decide("DONE", { step: "pay", payload: 7 });
+    const [{ requestId, decision, step, payload }] = it.of("rpc.decide");
+    return [decided, requestId, decision, step, payload];
+  };
+  assert.deepEqual(await send("workflowOptions"), [true, "w", "DONE", "pay", 7]);
+  await assert.rejects(send(), { details: { field: "decision" } });
+});
+
 test("the id of a signal goes only to a node that knows it", async () => {
   const send = async (...features) => {
     const it = node({ hello: () => ({ features: ["workflows", "signals", ...features] }), "rpc.signal": ({ signalId }) => ({ delivered: signalId === "p1" }) });
