@@ -20,6 +20,7 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.federation.spi.NeighbourSettings;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.rpc.StepHandler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -242,6 +243,18 @@ class FederatedCallsTest extends FederationFixture {
 
         assertThat(world.client("a").rpc().result(id).orElseThrow().result("x").as(String.class))
                 .isEqualTo("c");
+    }
+
+    @Test
+    void aProviderLearnsThatAWorkflowIsInAnotherCluster() {
+        chain(PRICES);
+        List<Boolean> foreign = new ArrayList<>();
+        provide("b", StepHandler.of(call -> 0, terms -> call -> foreign.add(terms.foreign())));
+        for (String starter : List.of("a", "b")) {
+            world.await(world.client(starter).rpc().submitAsync(RpcRequest.of(TOTAL)));
+            world.advance(1_000);
+        }
+        assertThat(foreign).containsExactly(true, false);
     }
 
     @Test

@@ -124,7 +124,7 @@ public interface RpcClient {
      *
      * @return false if the request is not open
      * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#CONFLICT} if the call runs, has
-     *     ended, or is not yet due
+     *     ended, or is not yet due, or if its provider has recorded its outcome
      * @throws io.mpreg.api.MpregUnavailableException if it may be on a node that is away
      */
     default boolean skip(String requestId, String command) {

@@ -12,8 +12,11 @@ import java.util.List;
  * @param repeated the types of the refusals that the node will try again, so that they are not
  *     final
  * @param maxValueBytes the size of the largest value that the node can take and store
+ * @param foreign whether the workflow is in another cluster, so that the provider cannot learn of
+ *     its end
  */
-public record StepTry(String run, Purpose purpose, List<String> repeated, long maxValueBytes) {
+public record StepTry(
+        String run, Purpose purpose, List<String> repeated, long maxValueBytes, boolean foreign) {
 
     /** The type of the refusal which says that a step has had no effect, and never will. */
     public static final String NOT_DONE = CommandOutcome.Error.NOT_DONE;
@@ -38,6 +41,11 @@ public record StepTry(String run, Purpose purpose, List<String> repeated, long m
 
     public StepTry {
         repeated = List.copyOf(repeated);
+    }
+
+    /** Creates the terms for a provider in the workflow's cluster. */
+    public StepTry(String run, Purpose purpose, List<String> repeated, long maxValueBytes) {
+        this(run, purpose, repeated, maxValueBytes, false);
     }
 
     /** Returns the terms of {@link Purpose#INQUIRE}. */
@@ -70,6 +78,11 @@ public record StepTry(String run, Purpose purpose, List<String> repeated, long m
 
     /** Returns these terms with a further limit of the value. */
     public StepTry limitedTo(long bytes) {
-        return new StepTry(run, purpose, repeated, Math.min(bytes, maxValueBytes));
+        return new StepTry(run, purpose, repeated, Math.min(bytes, maxValueBytes), foreign);
+    }
+
+    /** Returns these terms as they arrive in another cluster. */
+    public StepTry asForeign() {
+        return new StepTry(run, purpose, repeated, maxValueBytes, true);
     }
 }

@@ -265,6 +265,16 @@ public abstract class TransactionContract extends NodeFixture {
     }
 
     @Test
+    void theValueOfAStepIsEncodedAfterJpaHasFlushed() {
+        client.rpc().submit(RpcRequest.of(Command.of("file", "saga.file", id)).requestId(id));
+
+        eventually(() -> assertThat(client.rpc().result(id)).isPresent());
+        assertThat(client.rpc().result(id).orElseThrow().result("file").as(Object.class))
+                .isEqualTo(List.of(id));
+        assertThat(database.rows(id)).isOne();
+    }
+
+    @Test
     void aSagaIsCompensatedAfterItsRetriesOrARefusal() {
         String refused = newId();
         PROBE.run("ejb", id, "saga-fail").assertSucceeded();

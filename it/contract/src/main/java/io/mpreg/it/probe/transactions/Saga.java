@@ -20,6 +20,8 @@ import jakarta.transaction.Transactional;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -81,6 +83,14 @@ public class Saga {
                 .setParameter("label", id)
                 .getSingleResult()
                 .relabel(id + " settled");
+    }
+
+    /** A step whose value is complete only after the flush, as an entity with a generated id is. */
+    @MpregFunction("saga.file")
+    public List<String> file(String id) {
+        List<String> inserted = new ArrayList<>();
+        database.persist(new Row(id, () -> inserted.add(id)));
+        return inserted;
     }
 
     @MpregFunction("saga.undo")

@@ -227,22 +227,24 @@ final class FunctionCalls {
 
     private boolean publishAtCommit(RpcContext context, Object value) {
         String topic = method.annotation().publishTo();
-        if (topic.isEmpty()) {
-            return false;
-        }
+        return !topic.isEmpty()
+                && method.transaction().publishByOutbox(() -> publication(topic, context, value));
+    }
+
+    private Optional<Publication> publication(String topic, RpcContext context, Object value) {
         Payload payload =
                 value instanceof Value ready
                         ? ready.payload()
                         : node.application().codec().encode(value);
         return payload.equals(Payload.NULL)
-                || method.transaction()
-                        .publishByOutbox(
-                                Publication.on(topic)
-                                        .payload(payload)
-                                        .headers(CallScope.inherit(context.headers(), Headers.NONE))
-                                        .copies(CopyOptions.in(context.headers()))
-                                        .correlationId(context.correlationId())
-                                        .guarantee(Guarantee.AT_LEAST_ONCE));
+                ? Optional.empty()
+                : Optional.of(
+                        Publication.on(topic)
+                                .payload(payload)
+                                .headers(CallScope.inherit(context.headers(), Headers.NONE))
+                                .copies(CopyOptions.in(context.headers()))
+                                .correlationId(context.correlationId())
+                                .guarantee(Guarantee.AT_LEAST_ONCE));
     }
 
     private @Nullable Object ended(

@@ -112,10 +112,13 @@ final class StepCalls {
         }
         StepOutcome outcome =
                 transaction.run(
-                        StepKey.of(context, terms.run()),
+                        StepKey.of(context, terms),
                         terms,
                         application.settings().maxRunTime(),
-                        () -> reportable(running.awaited(method.call()), terms));
+                        () -> {
+                            Object value = running.awaited(method.call());
+                            return () -> reportable(value, terms);
+                        });
         if (outcome.equals(StepOutcome.VOID)) {
             // The verdict that has voided the row may have been "done", so this is no refusal.
             throw unknown("was stopped for a verdict, which the workflow lacks; give it again");
@@ -155,7 +158,7 @@ final class StepCalls {
         }
         boolean voids = terms.purpose() == StepTry.Purpose.VOID || declared.touches().isPresent();
         return transaction
-                .inquire(StepKey.of(context, terms.run()), voids)
+                .inquire(StepKey.of(context, terms), voids)
                 .filter(outcome -> voids || !outcome.equals(StepOutcome.VOID))
                 .orElseThrow(
                         () ->

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.outbox;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.wire.Sha256;
 import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.rpc.StepTry;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
@@ -12,26 +13,30 @@ import java.util.UUID;
  *
  * @param id a digest of 64 digits, which no collation confuses with another
  * @param workflow the id of the step's workflow
+ * @param foreign whether that workflow is in another cluster
  */
-public record StepKey(String id, String workflow) {
+public record StepKey(String id, String workflow, boolean foreign) {
 
     /** Returns the key of a try. It has the caller, because users choose the other parts. */
-    public static StepKey of(RpcContext call, String run) {
+    public static StepKey of(RpcContext call, StepTry terms) {
         List<String> parts =
                 List.of(
                         call.principal().orElse(""),
                         call.requestId(),
-                        run,
+                        terms.run(),
                         call.command(),
                         call.function());
         return new StepKey(
-                Sha256.hex(BinaryWriter.record(out -> out.texts(parts))), call.requestId());
+                Sha256.hex(BinaryWriter.record(out -> out.texts(parts))),
+                call.requestId(),
+                terms.foreign());
     }
 
     /** Returns a key of the same workflow that no other try has. */
     StepKey provisional() {
         return new StepKey(
                 Sha256.hex(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8)),
-                workflow);
+                workflow,
+                foreign);
     }
 }

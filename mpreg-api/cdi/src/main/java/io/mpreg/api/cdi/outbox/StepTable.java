@@ -27,6 +27,12 @@ record StepTable(String application, InstantSource clock, Duration retention) {
     static final String COLUMNS = "ID, APPLICATION, WORKFLOW, ENDED, DUE, OUTCOME";
     static final int BATCH_ROWS = 200;
 
+    /**
+     * The application in the rows of other clusters' workflows. No sweep takes them, because this
+     * cluster would call any such workflow ended.
+     */
+    private static final String FOREIGN = "mpreg.federation";
+
     private static final int WORKFLOW_LENGTH = 1_500;
     private static final Duration BETWEEN_QUESTIONS = Duration.ofDays(1);
 
@@ -57,8 +63,8 @@ record StepTable(String application, InstantSource clock, Duration retention) {
                 connection.prepareStatement(
                         "INSERT INTO MPREG_STEP (" + COLUMNS + ") VALUES (?, ?, ?, 0, ?, ?)")) {
             insert.setString(1, key.id());
-            insert.setString(2, application);
-            // Only an id from another cluster is too long, and this cluster knows none of those.
+            insert.setString(2, key.foreign() ? FOREIGN : application);
+            // Only an id from another cluster is too long, and nobody asks about those.
             insert.setString(3, workflow.length() <= WORKFLOW_LENGTH ? workflow : key.id());
             insert.setLong(4, nextDue(false));
             insert.setBytes(5, outcome.write());

@@ -23,6 +23,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * The transaction that MPREG begins around each call of one consumer method, or of another durable
@@ -221,14 +222,24 @@ public final class ConsumerTransaction {
     /**
      * Adds a publication to the running transaction if there is an outbox. Without one, its refusal
      * would fail the commit and repeat the call.
+     *
+     * @param publication is asked after JPA's flush
      */
-    public boolean publishByOutbox(Publication publication) {
+    public boolean publishByOutbox(Supplier<Optional<Publication>> publication) {
         boolean possible = transactions.outbox().isPresent();
-        // The commit of a doomed transaction reports that.
-        if (possible && !Objects.requireNonNull(transactions.findJta()).isDoomed()) {
-            transactions.defer(operations -> operations.publish(publication));
+        if (possible) {
+            Objects.requireNonNull(transactions.findJta())
+                    .afterFlush(
+                            () -> {
+                                publication.get().ifPresent(this::publish);
+                                return true;
+                            });
         }
         return possible;
+    }
+
+    private void publish(Publication publication) {
+        transactions.defer(operations -> operations.publish(publication));
     }
 
     /** Returns the transactions of the method's calls as a step. */

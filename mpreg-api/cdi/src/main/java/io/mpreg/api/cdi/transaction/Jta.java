@@ -15,6 +15,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
@@ -157,11 +158,37 @@ final class Jta implements ThreadTransaction {
             } else if (falseCommits.isAborted(falseCommits.current()) || !intact.getAsBoolean()) {
                 throw new RollbackException(ABORTED);
             } else {
-                transaction.commit();
+                commit(transaction);
             }
         } catch (Exception | Error e) {
             rollBackAfter(e);
             throw e;
+        }
+    }
+
+    private void commit(UserTransaction transaction) throws Exception {
+        AfterFlush last = (AfterFlush) registry.getResource(AfterFlush.class);
+        try {
+            transaction.commit();
+        } catch (RollbackException e) {
+            throw last == null ? e : Objects.requireNonNullElse(last.failure, e);
+        }
+    }
+
+    /**
+     * Gives the transaction of {@link #transact} a last piece of work, which sees entities with
+     * their generated ids and versions while they are still managed. Call it after the
+     * application's code: the servers run interposed synchronizations last, and in the order of
+     * their registration.
+     *
+     * @param work returns whether the database still has the transaction's work
+     */
+    void afterFlush(BooleanSupplier work) {
+        // The commit of a doomed transaction reports that.
+        if (!isDoomed()) {
+            AfterFlush last = new AfterFlush(work, guards());
+            registry.putResource(AfterFlush.class, last);
+            registry.registerInterposedSynchronization(last);
         }
     }
 
@@ -199,6 +226,37 @@ final class Jta implements ThreadTransaction {
     /** Looks it up each time, because Liberty ties it to a component. */
     private UserTransaction userTransaction() throws NamingException {
         return (UserTransaction) host.transactionService("UserTransaction");
+    }
+
+    /** The last work of a transaction. It keeps its failure, which a server would log and wrap. */
+    private final class AfterFlush implements Synchronization {
+        private final BooleanSupplier work;
+        private final Guards guards;
+        private @Nullable Exception failure;
+
+        AfterFlush(BooleanSupplier work, Guards guards) {
+            this.work = work;
+            this.guards = guards;
+        }
+
+        @Override
+        public void beforeCompletion() {
+            if (isDoomed()) {
+                return;
+            }
+            try {
+                if (!work.getAsBoolean() || falseCommits.isAborted(falseCommits.current())) {
+                    throw new RollbackException(ABORTED);
+                }
+                guards.check();
+            } catch (RollbackException | RuntimeException e) {
+                failure = e;
+                markForRollback();
+            }
+        }
+
+        @Override
+        public void afterCompletion(int status) {}
     }
 
     /** The server's callbacks for one transaction. */

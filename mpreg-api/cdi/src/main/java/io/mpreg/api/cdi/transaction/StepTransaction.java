@@ -64,10 +64,13 @@ public final class StepTransaction {
     /**
      * Calls the method in a new transaction, unless its step has an outcome.
      *
+     * @param body calls the method, and returns the encoding of its value, which follows JPA's
+     *     flush
      * @throws MethodNotCalledException if the database fails first
      * @throws Exception if this try fails, and the step still has no outcome
      */
-    public StepOutcome run(StepKey key, StepTry terms, Duration timeout, Callable<Payload> body)
+    public StepOutcome run(
+            StepKey key, StepTry terms, Duration timeout, Callable<Supplier<Payload>> body)
             throws Exception {
         if (transactions.outbox().isEmpty()) {
             return commit(timeout, () -> outcome -> true, body);
@@ -90,7 +93,9 @@ public final class StepTransaction {
     }
 
     private StepOutcome commit(
-            Duration timeout, Supplier<Predicate<StepOutcome>> row, Callable<Payload> body)
+            Duration timeout,
+            Supplier<Predicate<StepOutcome>> row,
+            Callable<Supplier<Payload>> body)
             throws Exception {
         var attempt =
                 new Object() {
@@ -104,10 +109,15 @@ public final class StepTransaction {
                     return true;
                 },
                 () -> {
-                    attempt.outcome = StepOutcome.of(body.call());
+                    Supplier<Payload> value = body.call();
+                    jta().afterFlush(
+                                    () -> {
+                                        attempt.outcome = StepOutcome.of(value.get());
+                                        return attempt.store.test(attempt.outcome);
+                                    });
                     return true;
                 },
-                () -> attempt.store.test(attempt.outcome));
+                () -> true);
         return attempt.outcome;
     }
 

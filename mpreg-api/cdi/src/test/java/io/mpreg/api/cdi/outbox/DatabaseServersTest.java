@@ -108,7 +108,7 @@ class DatabaseServersTest {
             StepRows rows =
                     new StepRows(database, new StepTable("shop", clock, Duration.ofDays(7)));
 
-            assertThatThrownBy(() -> rows.find(new StepKey("key", "claim")))
+            assertThatThrownBy(() -> rows.find(new StepKey("key", "claim", false)))
                     .isInstanceOf(MpregConfigException.class)
                     .hasMessageContaining("create the table MPREG_STEP");
             write(table, "q", 2);

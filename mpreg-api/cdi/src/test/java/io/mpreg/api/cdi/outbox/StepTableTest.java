@@ -43,7 +43,7 @@ class StepTableTest extends OutboxFixture {
     }
 
     private static StepKey key(String workflow) {
-        return new StepKey("", workflow).provisional();
+        return new StepKey("", workflow, false).provisional();
     }
 
     Optional<WorkflowStatus> status(String workflow) {
@@ -111,6 +111,14 @@ class StepTableTest extends OutboxFixture {
         away = false;
         assertThat(rowsAfterDays(30)).isOne();
         assertThat(rowsAfterDays(7)).isZero();
+    }
+
+    @Test
+    void theRowsOfAnotherClustersWorkflowStay() throws Exception {
+        assertThat(rows.begin(new StepKey("", "cluster:eu//claim", true).provisional()).test(VALUE))
+                .isTrue();
+        assertThat(rowsAfterDays(30)).isOne();
+        assertThat(rowsAfterDays(30)).isOne();
     }
 
     @Test

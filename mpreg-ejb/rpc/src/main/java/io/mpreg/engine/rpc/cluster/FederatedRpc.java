@@ -26,6 +26,7 @@ import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.name.VersionConstraint;
+import io.mpreg.wire.rpc.StepTry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
@@ -199,7 +200,7 @@ public final class FederatedRpc implements ForeignCalls {
                 sent.measured(),
                 sent.step(),
                 false,
-                sent.terms());
+                sent.terms().map(StepTry::asForeign));
     }
 
     /** One call of another cluster, with its failover among this cluster's providers. */
