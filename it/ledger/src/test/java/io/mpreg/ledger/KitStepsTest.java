@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agroal.api.AgroalDataSource;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregRefusalException;
 import io.mpreg.api.codec.Codecs;
@@ -17,6 +18,7 @@ import io.mpreg.api.rpc.MpregTouches;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.workflow.Decision;
@@ -30,6 +32,8 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,6 +48,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
@@ -82,6 +87,7 @@ class KitStepsTest {
     @ApplicationScoped
     static class Claims {
         @Inject MpregClient mpreg;
+        @Inject TransactionSynchronizationRegistry jta;
 
         @Produces
         @Singleton
@@ -110,6 +116,25 @@ class KitStepsTest {
         @MpregLocked("reserves")
         public String reserve(String claim) throws Exception {
             return pay(claim);
+        }
+
+        /** Returns a value that gets its id at the commit, as an entity does. */
+        @MpregFunction(value = "file", topics = "claims", publishTo = "filed")
+        public List<String> file(String claim) {
+            List<String> entity = new ArrayList<>(List.of(claim));
+            jta.registerInterposedSynchronization(
+                    new Synchronization() {
+                        @Override
+                        public void beforeCompletion() {
+                            entity.add("id");
+                        }
+
+                        @Override
+                        public void afterCompletion(int status) {
+                            entity.add("detached");
+                        }
+                    });
+            return entity;
         }
 
         @Transactional
@@ -308,6 +333,31 @@ class KitStepsTest {
     }
 
     @Test
+    void aValueIsStoredAsTheFlushLeavesIt() {
+        start(1, "0.5");
+        DeferredOperation row = row(Command.of("file", "file", "c1"));
+        relay(row);
+        assertThat(result().result("file").as(Object.class)).isEqualTo(List.of("c1", "id"));
+        loseTheNode();
+        relay(row);
+        assertThat(result().result("file").as(Object.class)).isEqualTo(List.of("c1", "id"));
+    }
+
+    @Test
+    void theValueOfAFunctionByTopicIsPublishedAsTheFlushLeavesIt() {
+        start(1, "0.5");
+        List<Object> filed = new CopyOnWriteArrayList<>();
+        cluster.client()
+                .topics()
+                .subscribe("filed", List.class, message -> filed.add(message.body()));
+        cluster.client()
+                .topics()
+                .publish(Publication.on("claims").payload("c1").guarantee(Guarantee.AT_LEAST_ONCE));
+        cluster.advance(SOON);
+        assertThat(filed).containsExactly(List.of("c1", "id"));
+    }
+
+    @Test
     void aFailedCommitIsNoRefusal() throws SQLException {
         tables.execute("INSERT INTO payments VALUES (1)");
         start(1, "0.5");
@@ -424,13 +474,25 @@ class KitStepsTest {
     }
 
     @Test
-    void theRowOfAStepBeatsAVerdict() {
+    void aFrozenTryLosesAgainstASkip() throws SQLException {
+        ending = number -> number == 1 ? thaw.join() : fail(new IOException());
+        freezeAFirstTry(PAY);
+        assertThat(rpc().skip("claim", "pay")).isTrue();
+        thaw();
+        assertThat(result().state()).isEqualTo(WorkflowState.SUCCEEDED);
+        assertPaid(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void theRowOfAStepBeatsAVerdictOrASkip(boolean skips) {
+        Decision decision = skips ? Decision.skip("pay") : Decision.notDone("pay");
         ending = number -> number == 1 ? thaw.join() : fail(new IOException());
         freezeAFirstTry(PAY.retry(Retry.attempts(9).backoff(Duration.ofHours(1))));
         thaw.complete("late");
         cluster.advance(SOON);
 
-        assertThatThrownBy(() -> rpc().decide("claim", Decision.notDone("pay")))
+        assertThatThrownBy(() -> rpc().decide("claim", decision))
                 .hasMessageContaining("has recorded its effect");
         cluster.advance(SOON);
 

@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A workflow from REST, whose provider is a client of another node. */
 @Tag("slow")
@@ -43,12 +45,13 @@ class StepOfARemoteProviderTest extends RestFixture {
                 .containsEntry("stuck", true);
     }
 
-    @Test
-    void aStepIsHeldAfterFiveLostConnections() {
-        start("a", "b");
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void fiveLostConnectionsHoldAStepUnlessTheirNodeHasDied(boolean nodeDies) {
+        start("a", "b", "c");
         send(
                 200,
-                "POST /workflows {'requestId':'w','commands':[{'name':'pay','function':'pay','timeoutMs':600000}]}");
+                "POST /workflows {'requestId':'w','undoOnPurpose':true,'commands':[{'name':'pay','function':'pay','timeoutMs':600000}]}");
         for (int i = 0; i < 6; i++) {
             Session session =
                     nodes.node("b")
@@ -62,9 +65,17 @@ class StepOfARemoteProviderTest extends RestFixture {
             for (int seconds = 0; seconds < 70 && invocations == i; seconds++) {
                 pass(1_000);
             }
-            session.closed("the connection was reset");
+            if (nodeDies) {
+                nodes.kill("b");
+                nodes.start("b");
+                pass(3_000);
+            } else {
+                session.closed("the connection was reset");
+                // The try counts as running for a minute, which a silent session would not last.
+                pass(60_000);
+            }
         }
 
-        assertThat(invocations).isEqualTo(5);
+        assertThat(invocations).isEqualTo(nodeDies ? 6 : 5);
     }
 }

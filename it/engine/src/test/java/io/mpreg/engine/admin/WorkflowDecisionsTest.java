@@ -10,10 +10,12 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.workflow.Decision;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.node.SimulatedNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -39,6 +41,7 @@ class WorkflowDecisionsTest extends RestFixture {
                     + ",'compensate':{'function':'refund','args':['bad']}},{'name':'ship','function':'ship','args':[{'$ref':'pay.receipt'}]}";
     private static final String DONE = "'decision':'DONE','step':'pay','payload':{'receipt':1.50}";
     private static final String NOT_DONE = "'decision':'NOT_DONE','step':'pay'";
+    private static final String SKIP = "'decision':'SKIP','step':'pay'";
     private static final String EDIT = "'decision':'EDIT','step':'pay',";
 
     private final List<Logger> loggers =
@@ -245,6 +248,7 @@ class WorkflowDecisionsTest extends RestFixture {
         assertThat(decide(409, EDIT + "'args':[]")).contains("it runs");
         pass(5_000);
         assertThat(decide(409, NOT_DONE)).contains("may still run");
+        assertThat(decide(409, SKIP)).contains("may still run");
 
         slow.complete(Map.of("receipt", 3));
         pass(100);
@@ -256,12 +260,14 @@ class WorkflowDecisionsTest extends RestFixture {
     @Test
     void withoutAProviderOnlyAStepThatWasNeverCalledCanBeNotDone() {
         submit("w", SAGA);
+        submit("skipped", SAGA);
         submit("never", SAGA.replace("'function':'pay'", "'function':'gone'"));
         nodes.stop("c");
         pass(61_000);
 
         send(200, "POST /workflows/never/decide {" + NOT_DONE + "}");
         assertThat(decide(409, NOT_DONE)).contains("skip the step");
+        send(200, "POST /workflows/skipped/decide {" + SKIP + "}");
         decide(200, DONE);
     }
 
@@ -282,6 +288,21 @@ class WorkflowDecisionsTest extends RestFixture {
         assertThat(send(200, "POST /workflow-decisions {'kind':'claims'," + DONE + "}"))
                 .containsEntry("done", 0L);
         decide(200, NOT_DONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"payroll", "mpreg-admin"})
+    void aValueThatReachesACallNeedsTheRolesOfTheStarter(String role) {
+        caller = user("ann", role);
+        submit("w", SAGA);
+        submit("unused", RESERVE + "," + PAY + "}");
+        caller = user("bob", "mpreg-operator");
+        assertThat(decide(403, EDIT + "'args':[]")).contains("[" + role + "]");
+        assertThat(decide(403, DONE)).contains("[" + role + "]");
+        send(200, "POST /workflows/unused/decide {" + DONE + "}");
+        caller = new Caller("test", "eve", Set.of(role, "mpreg-operator"), Caller.Origin.REMOTE);
+        decide(200, EDIT + "'args':[]");
+        assertThat(calls).endsWith("pay[]", "ship[9]");
     }
 
     @Test

@@ -59,6 +59,35 @@ public final class CallRights {
     }
 
     /**
+     * Checks that a caller gains no role by choosing the arguments of a call that another makes.
+     */
+    public static void authorizeArguments(Permissions caller, Caller maker, String function) {
+        Caller editor = caller.caller();
+        List<String> lacking =
+                maker.roles().stream().filter(role -> !covers(editor, role)).sorted().toList();
+        if (!lacking.isEmpty() || (editor.isAnonymous() && !maker.principal().isEmpty())) {
+            throw caller.deny(
+                    Action.CALL,
+                    function,
+                    "the workflow calls it as "
+                            + maker.label()
+                            + ", so only a user"
+                            + (lacking.isEmpty() ? "" : " who also has the roles " + lacking)
+                            + " may choose its arguments");
+        }
+    }
+
+    /* The higher roles of the node include the lower ones, but none of an application. */
+    private static boolean covers(Caller caller, String role) {
+        boolean operates =
+                caller.principal().isEmpty()
+                        || caller.hasRole(RoleNames.OPERATOR)
+                        || caller.hasRole(RoleNames.ADMIN);
+        return caller.hasRole(role)
+                || (operates && RoleNames.ALL.contains(role) && !role.equals(RoleNames.ADMIN));
+    }
+
+    /**
      * Checks the reading of a stored result.
      *
      * @param functions the called functions; empty if they were not recorded

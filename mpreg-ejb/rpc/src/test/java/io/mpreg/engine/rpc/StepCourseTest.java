@@ -327,10 +327,32 @@ class StepCourseTest {
                 .hasSize(payments());
     }
 
+    @Test
+    void anOlderEditionCountsNoCrashes() {
+        edition = "0.4";
+        pay = call -> slow;
+        start(RESERVE, PAY);
+        submit("s", PAY);
+        for (int i = 0; i < 9; i++) {
+            crash();
+        }
+        assertThat(payments()).isEqualTo(20);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"0.4", "0.5"})
-    void aStepThatKillsItsNodeIsHeldAndItsNeighboursAreNot(String release) {
+    void onlyAnOlderEditionSkipsAStepWhoseRowCannotBeRead(String release) {
         edition = release;
+        row = throwing(MpregException.of(ErrorCode.PROVIDER_UNREACHABLE, "no database"));
+        start(PAY.retry(Retry.attempts(2)));
+        CompletableFuture<Boolean> skipped = rpc().skipAsync("r", "pay");
+        fixture.drain();
+        assertThat(skipped).isDone();
+        assertThat(skipped.isCompletedExceptionally()).isEqualTo(release.equals("0.5"));
+    }
+
+    @Test
+    void aStepThatKillsItsNodeIsHeldAndItsNeighboursAreNot() {
         pay =
                 call -> {
                     CompletableFuture<String> end = new CompletableFuture<>();
@@ -344,7 +366,7 @@ class StepCourseTest {
             pass(payments() > i + 1 ? 0 : 2);
         }
         pass(100);
-        assertThat(payments()).isEqualTo(5);
+        assertThat(payments()).as("the first try, and five that count").isEqualTo(6);
         assertStuck();
         assertThat(rpc().result("s").orElseThrow().succeeded()).isTrue();
     }
@@ -354,6 +376,7 @@ class StepCourseTest {
         pay = call -> slow;
         start(PAY.timeout(Duration.ofHours(1)));
         submit("s", PAY.timeout(Duration.ofHours(1)));
+        crash();
         crash();
         ran.clear();
         crash();

@@ -370,16 +370,6 @@ class SagaSimulationTest {
             for (int seconds = 0; !open(rpc).isEmpty(); seconds += 2) {
                 assertThat(seconds).as("open after %s: %s", faults, open(rpc)).isLessThan(300);
                 nodes.pass(2_000);
-                if (seconds == 120) {
-                    // A step that five crashes in a row have met waits for an operator.
-                    all.stream()
-                            .filter(
-                                    saga ->
-                                            rpc.status(saga.id)
-                                                    .filter(one -> one.info().stuck())
-                                                    .isPresent())
-                            .forEach(saga -> rpc.retry(saga.id));
-                }
             }
             nodes.pass(3_000);
             assertThat(audit.violations).as("after %s", faults).isEmpty();

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ class StepsInAClusterTest extends ClusterFixture {
     /** The node of each try. */
     private final List<String> tries = new ArrayList<>();
 
+    private final List<CompletableFuture<String>> answers = new ArrayList<>();
     private final CompletableFuture<String> slow = new CompletableFuture<>();
 
     private void provide(String node) {
@@ -71,14 +73,14 @@ class StepsInAClusterTest extends ClusterFixture {
 
     @ParameterizedTest
     @CsvSource({
-        "0.4,auto,a b c,true",
-        "0.5,auto,a b c,true",
-        "0.5,1,b,true",
-        "0.5,auto,a b c,false",
-        "0.5,1,b,false"
+        "0.4,auto,a b c,true,8",
+        "0.5,auto,a b c,true,6",
+        "0.5,1,b,true,5",
+        "0.5,auto,a b c,false,8",
+        "0.5,1,b,false,8"
     })
     void fiveCrashesHoldAStepAndOrderlyStopsDoNot(
-            String edition, String replicas, String providers, boolean crashes) {
+            String edition, String replicas, String providers, boolean crashes, int expected) {
         start("mpreg.queue.replicas", replicas);
         List.of(providers.split(" ")).forEach(this::provide);
         submitIn(edition, "w", RESERVE, PAY.timeout(Duration.ofHours(1)));
@@ -98,10 +100,60 @@ class StepsInAClusterTest extends ClusterFixture {
             }
         }
 
-        assertThat(tries).hasSize(crashes ? 5 : 8);
-        if (crashes) {
+        assertThat(tries).hasSize(expected);
+        if (expected < 8) {
             assertThat(alerts()).contains("workflow_stuck");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"auto,a b c", "1,b"})
+    void aServerThatIsOnlyCutOffHasNotCrashed(String replicas, String providers) {
+        start("mpreg.queue.replicas", replicas);
+        List.of(providers.split(" ")).forEach(this::provideAnew);
+        submitIn("0.5", "w", PAY.timeout(Duration.ofHours(1)));
+        assertTriesGoOn(
+                node -> {
+                    lab.network().isolate(node);
+                    lab.pass(15_000);
+                    lab.network().heal();
+                });
+    }
+
+    @Test
+    void theDeathOfTheOwnerIsNoCrashOfAStepThatRunsElsewhere() {
+        start();
+        provideAnew("b");
+        submitIn("0.5", "w", PAY.timeout(Duration.ofHours(1)));
+        assertTriesGoOn(
+                node -> {
+                    lab.cutPower("a");
+                    lab.start("a");
+                    lab.pass(5_000);
+                });
+    }
+
+    /** Provides a function whose tries run until the test ends them. */
+    private void provideAnew(String node) {
+        rpc(node)
+                .register(
+                        FunctionSpec.named("pay"),
+                        call -> {
+                            tries.add(node);
+                            answers.add(new CompletableFuture<>());
+                            return answers.get(answers.size() - 1);
+                        });
+    }
+
+    private void assertTriesGoOn(Consumer<String> faultAtNode) {
+        for (int ended = 0; ended < Math.min(7, tries.size()); ended++) {
+            faultAtNode.accept(tries.get(ended));
+            answers.get(ended).completeExceptionally(new IllegalStateException("too late"));
+            for (int i = 0; i < 70 && tries.size() == ended + 1; i++) {
+                lab.pass(1_000);
+            }
+        }
+        assertThat(tries).hasSize(8);
     }
 
     private List<String> alerts() {
@@ -119,6 +171,7 @@ class StepsInAClusterTest extends ClusterFixture {
         submitIn(edition, "w", RESERVE, PAY);
         provide("a");
         lab.pass(45_000);
+        assertThat(status("w").step("pay").call().tries()).hasSize(1);
         slow.complete("paid");
         lab.pass(30_000);
 
@@ -192,12 +245,14 @@ class StepsInAClusterTest extends ClusterFixture {
         lab.network().installRelease(ReleaseLevel.V0_5, "c");
         lab.start("c");
         lab.pass(10_000);
-        for (int i = 0; i < 8; i++) {
-            lab.cutPower("a");
-            lab.start("a");
-            provide("a");
-            lab.pass(20_000);
-        }
-        assertThat(tries).as("one try without a start, and five that count").hasSize(6);
+        lab.cutPower("a");
+        lab.start("a");
+        provide("a");
+        lab.pass(20_000);
+        assertThat(saved().records())
+                .anyMatch(
+                        part ->
+                                new String(part.payload().bytes(), StandardCharsets.UTF_8)
+                                        .contains("\"start\""));
     }
 }

@@ -132,7 +132,8 @@ public final class FunctionCatalog {
                         provider.ownerName(),
                         mayShare,
                         claim,
-                        provider.retries());
+                        provider.retries(),
+                        provider.isClient());
         index(new Listed(key(provider), provider, entry, standingChanged));
         cluster.catalog().put(KIND, key(provider), entry.write());
     }

@@ -14,13 +14,15 @@ import java.util.Optional;
  * @param mayShare whether the owner may provide the functions of other owners
  * @param claim the first registration of the name that its node knew; an older claim sorts first
  * @param retries as {@code Provider.retries()}; left out if false, and so for other clusters
+ * @param client as {@code Provider.isClient()}; left out likewise
  */
 record FunctionEntry(
         FunctionDescriptor descriptor,
         String owner,
         boolean mayShare,
         String claim,
-        boolean retries) {
+        boolean retries,
+        boolean client) {
     private static final Form<FunctionDescriptor> FUNCTION =
             Form.builder(FunctionSpec.class)
                     .rename("name", "function")
@@ -38,10 +40,11 @@ record FunctionEntry(
             Form.builder(FunctionEntry.class)
                     .inline("descriptor", FUNCTION)
                     .omitPreset("retries")
+                    .omitPreset("client")
                     .build();
 
     FunctionEntry(FunctionDescriptor descriptor, String owner, boolean mayShare, String claim) {
-        this(descriptor, owner, mayShare, claim, false);
+        this(descriptor, owner, mayShare, claim, false, false);
     }
 
     byte[] write() {

@@ -178,7 +178,9 @@ final class OutgoingCalls {
                                             ? "', was lost during the call; the function may have run"
                                             : "', was lost before the call left; the function has not run"),
                             started,
-                            started && !cluster.standing().hasStopped(provider.node())));
+                            started
+                                    && !provider.isClient()
+                                    && !cluster.standing().hasStopped(provider.node())));
         }
     }
 }

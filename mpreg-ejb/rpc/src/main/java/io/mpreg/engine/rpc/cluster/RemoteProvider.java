@@ -103,6 +103,11 @@ final class RemoteProvider implements Provider {
     }
 
     @Override
+    public boolean isClient() {
+        return entry.client();
+    }
+
+    @Override
     public boolean retries() {
         return entry.retries();
     }

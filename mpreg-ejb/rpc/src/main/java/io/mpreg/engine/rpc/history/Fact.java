@@ -180,8 +180,8 @@ public sealed interface Fact {
      * @param until the time of the next try after a failure; the beginning of an obstacle
      * @param obstacle whether the function has given no answer, which costs no attempt
      * @param doubt whether the function may have had its effect
-     * @param crashes the number of servers that were lost during its tries since the function last
-     *     answered
+     * @param vanished the ids of the providers that may have died during its tries since the
+     *     function last answered
      */
     record Pause(
             int call,
@@ -190,7 +190,7 @@ public sealed interface Fact {
             boolean doubt,
             CommandOutcome.Error error,
             Tries tries,
-            int crashes,
+            List<String> vanished,
             Hold hold)
             implements Fact {
 
@@ -202,18 +202,22 @@ public sealed interface Fact {
                 boolean doubt,
                 CommandOutcome.Error error,
                 Tries tries) {
-            this(call, until, obstacle, doubt, error, tries, 0, Hold.NONE);
+            this(call, until, obstacle, doubt, error, tries, List.of(), Hold.NONE);
         }
 
         /** Returns the pause after which the call gets a try at once. */
         public Pause ended(long now) {
             return new Pause(
-                    call, Math.min(until, now), false, doubt, error, tries, crashes, Hold.NONE);
+                    call, Math.min(until, now), false, doubt, error, tries, vanished, Hold.NONE);
+        }
+
+        Pause withVanished(List<String> providers) {
+            return new Pause(call, until, obstacle, doubt, error, tries, providers, hold);
         }
 
         Pause held(Hold reason, long since) {
             return new Pause(
-                    call, since, !reason.needsOperator(), doubt, error, tries, crashes, reason);
+                    call, since, !reason.needsOperator(), doubt, error, tries, vanished, reason);
         }
     }
 
@@ -223,8 +227,14 @@ public sealed interface Fact {
      * makes their step ready.
      *
      * @param withdrawn true if it takes back a start after which no call was made
+     * @param provider the id of the call's provider, if that shares the process of the workflow
      */
-    record Start(int call, boolean withdrawn) implements Fact {}
+    record Start(int call, boolean withdrawn, Optional<String> provider) implements Fact {
+        /** Creates one that names no provider. */
+        public Start(int call, boolean withdrawn) {
+            this(call, withdrawn, Optional.empty());
+        }
+    }
 
     /** The tries that have started may be cut short by an orderly stop. */
     record Shutdown(long at) implements Fact {}

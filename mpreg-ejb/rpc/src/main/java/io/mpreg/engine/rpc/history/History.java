@@ -131,7 +131,7 @@ public final class History {
     public long add(Fact fact, long ref, Payload value) {
         if (fact instanceof Fact.Start start) {
             starts.set(start.call(), !start.withdrawn() && outcomes[start.call()] == null);
-            return starts.replace(start.call(), ref);
+            return starts.replace(start, ref);
         }
         if (fact instanceof Fact.Edit edit) {
             StoredValue replaced = edits.put(edit.call(), keep(ref, value));
@@ -321,10 +321,10 @@ public final class History {
         return lifted ? Fact.Hold.NONE : pause.hold();
     }
 
-    /** Returns the number of servers that were lost during the latest tries of a call. */
-    public int crashes(int call) {
+    /** Returns the providers that may have died during the latest tries of a call. */
+    public List<String> vanished(int call) {
         Fact.Pause pause = pauses[call];
-        return pause == null ? 0 : pause.crashes();
+        return pause == null ? List.of() : pause.vanished();
     }
 
     /** Returns whether a call has succeeded with a value that could be stored. */

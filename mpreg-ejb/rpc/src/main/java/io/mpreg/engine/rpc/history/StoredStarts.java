@@ -17,6 +17,7 @@ public final class StoredStarts {
     private final BitSet excused = new BitSet();
 
     private final Map<Integer, Long> refs = new HashMap<>();
+    private final Map<Integer, String> providers = new HashMap<>();
     private boolean stored;
     private long gapUntil;
 
@@ -28,11 +29,13 @@ public final class StoredStarts {
     void set(int call, boolean started) {
         open.set(call, started);
         excused.clear(call);
+        providers.remove(call);
     }
 
     /** Notes the record of a start, and returns the earlier one of its call; 0 for none. */
-    long replace(int call, long ref) {
-        return Objects.requireNonNullElse(refs.put(call, ref), 0L);
+    long replace(Fact.Start start, long ref) {
+        start.provider().ifPresent(id -> providers.put(start.call(), id));
+        return Objects.requireNonNullElse(refs.put(start.call(), ref), 0L);
     }
 
     void excuse() {
@@ -56,6 +59,11 @@ public final class StoredStarts {
 
     public boolean isOpen(int call) {
         return open.get(call);
+    }
+
+    /** Returns the provider that an open start names. */
+    Optional<String> provider(int call) {
+        return Optional.ofNullable(providers.get(call));
     }
 
     boolean isExcused(int call) {

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Turns the end of a try into a fact, by the table of {@link StepState}. Not thread-safe. */
 public final class Verdicts {
@@ -75,6 +76,7 @@ public final class Verdicts {
     private final History history;
     private final TransitionTable<StepState, Event, StepState.Action> table;
     private final LongRetries retries;
+    private final Predicate<String> isListed;
     private final long lifetimeMs;
 
     /** The time for which a step waits for a provider that is only overloaded. */
@@ -88,6 +90,7 @@ public final class Verdicts {
     public Verdicts(
             History history,
             LongRetries retries,
+            Predicate<String> isListed,
             long lifetimeMs,
             long overloadMs,
             long maxRecordBytes) {
@@ -95,6 +98,7 @@ public final class Verdicts {
         this.history = history;
         this.table = history.onPurpose ? StepState.ON_PURPOSE : StepState.TABLE;
         this.retries = retries;
+        this.isListed = isListed;
         this.lifetimeMs = lifetimeMs;
         this.maxValueBytes = maxRecordBytes - FACT_BYTES;
         this.maxMessage =
@@ -139,10 +143,13 @@ public final class Verdicts {
         // One try may lose a provider, and end at the next.
         StepState state = tried.end.lost() ? table.get(tried.from, Event.LOSS).to() : tried.from;
         Verdict verdict = apply(state, event(tried), tried, stopped);
-        return tried.end.crashes() > 0
+        return tried.end.vanished().isPresent()
                         && verdict.fact instanceof Fact.Pause pause
                         && tried.from.callsFunction()
-                ? new Verdict(afterCrash(pause, tried.now), Payload.NULL, verdict.stopsRequest)
+                ? new Verdict(
+                        afterLoss(pause, tried.end.vanished().get(), false, tried.now),
+                        Payload.NULL,
+                        verdict.stopsRequest)
                 : verdict;
     }
 
@@ -319,13 +326,35 @@ public final class Verdicts {
                                         + (crashed ? "was lost" : "has stopped")
                                         + " during the try"),
                         tries.withAttempts(tries.attempts() + 1),
-                        history.crashes(call) + (crashed ? 1 : 0),
+                        history.vanished(call),
                         Fact.Hold.NONE);
-        return crashed ? afterCrash(pause, now) : pause;
+        return history.starts
+                .provider(call)
+                .filter(any -> crashed)
+                .map(id -> afterLoss(pause, id, isListed.test(id), now))
+                .orElse(pause);
     }
 
-    private static Fact.Pause afterCrash(Fact.Pause pause, long now) {
-        return pause.crashes() < MAX_CRASHES ? pause : pause.held(Fact.Hold.CRASHES, now);
+    /**
+     * Notes a provider that may have died during a try. The earlier ones that are listed again were
+     * only cut off or deposed, and are struck off.
+     *
+     * @param mayLive whether it is still listed, so that only the next loss can count it
+     */
+    private Fact.Pause afterLoss(Fact.Pause pause, String provider, boolean mayLive, long now) {
+        if (!history.onPurpose) {
+            return pause;
+        }
+        List<String> vanished = new ArrayList<>(pause.vanished());
+        vanished.removeIf(isListed.or(provider::equals));
+        int crashes = vanished.size() + (mayLive ? 0 : 1);
+        vanished.add(provider);
+        Fact.Pause noted =
+                pause.withVanished(
+                        vanished.stream()
+                                .skip(Math.max(0, vanished.size() - MAX_CRASHES))
+                                .toList());
+        return crashes < MAX_CRASHES ? noted : noted.held(Fact.Hold.CRASHES, now);
     }
 
     private long patience(CommandEnd end) {
@@ -350,7 +379,7 @@ public final class Verdicts {
                 doubt,
                 new CommandOutcome.Error(denial.code().id(), String.valueOf(denial.getMessage())),
                 history.tries(call),
-                history.crashes(call),
+                history.vanished(call),
                 Fact.Hold.NONE);
     }
 
@@ -370,7 +399,7 @@ public final class Verdicts {
                     doubt,
                     error(end),
                     history.tries(call),
-                    history.crashes(call),
+                    history.vanished(call),
                     Fact.Hold.ARGUMENTS);
         }
         return history.isCommand(call)
@@ -398,7 +427,7 @@ public final class Verdicts {
                 tried.attempts(),
                 tried.durationMs(),
                 tried.lost(),
-                tried.crashes(),
+                tried.vanished(),
                 tried.hops(),
                 tried.usage());
     }
@@ -454,7 +483,7 @@ public final class Verdicts {
                 doubt,
                 error(tried.end.end()),
                 tries(1, tried),
-                answered ? 0 : history.crashes(call) + tried.end.crashes(),
+                answered ? List.of() : history.vanished(call),
                 Fact.Hold.NONE);
     }
 
@@ -467,7 +496,7 @@ public final class Verdicts {
                 doubt,
                 error(tried.end.end()),
                 tries(0, tried),
-                history.crashes(call) + tried.end.crashes(),
+                history.vanished(call),
                 Fact.Hold.NONE);
     }
 
@@ -479,10 +508,15 @@ public final class Verdicts {
         Fact.Tries earlier = history.tries(tried.plan.index());
         TryEnd end = tried.end;
         List<WorkflowStatus.Try> log = new ArrayList<>(earlier.log());
-        if (log.size() == LOGGED_TRIES) {
-            log.remove(1);
-        }
-        if (!tried.plan.isBuiltIn() || end.end().succeeded()) {
+        // A check that finds an earlier try still running has called nothing.
+        boolean onlyChecked =
+                end.node().isEmpty()
+                        && end.end() instanceof CommandEnd.Failed failed
+                        && failed.code() == ErrorCode.PROVIDER_UNREACHABLE;
+        if (!onlyChecked && (!tried.plan.isBuiltIn() || end.end().succeeded())) {
+            if (log.size() == LOGGED_TRIES) {
+                log.remove(1);
+            }
             log.add(
                     new WorkflowStatus.Try(
                             Instant.ofEpochMilli(tried.now - (long) end.durationMs()),

@@ -4,6 +4,7 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.concurrent.Gatherer;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.rpc.spi.RpcHost;
@@ -109,6 +110,11 @@ final class LocalProvider implements Provider {
     @Override
     public ProviderHealth health() {
         return health;
+    }
+
+    @Override
+    public boolean isClient() {
+        return owner.caller().origin() == Caller.Origin.REMOTE;
     }
 
     @Override

@@ -31,6 +31,11 @@ public interface Provider extends Interest {
 
     ProviderHealth health();
 
+    /** Returns whether the function runs in a remote client, which outlives its node. */
+    default boolean isClient() {
+        return false;
+    }
+
     /** Returns whether a guaranteed message is tried again if its call fails here. */
     default boolean retries() {
         return false;

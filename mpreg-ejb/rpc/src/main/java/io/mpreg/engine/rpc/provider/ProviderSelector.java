@@ -89,6 +89,18 @@ public final class ProviderSelector {
                 : Optional.of(best.get(best.size() == 1 ? 0 : random.nextInt(best.size())));
     }
 
+    /** Returns the id of the best provider if its function runs in this process. */
+    public Optional<String> inThisProcess(CommandPlan.Requirements required, Priority priority) {
+        return choose(required, priority, List.of())
+                .filter(best -> distance(best) == 0 && !best.isClient())
+                .map(Provider::id);
+    }
+
+    /** Returns whether a provider is registered, which proves that its process has not died. */
+    public boolean isListed(String provider) {
+        return providers.all().stream().anyMatch(one -> one.id().equals(provider));
+    }
+
     private int compare(Provider one, Provider other) {
         int byCluster =
                 Boolean.compare(one.reach().cluster().isEmpty(), other.reach().cluster().isEmpty());

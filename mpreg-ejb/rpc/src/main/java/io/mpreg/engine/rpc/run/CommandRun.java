@@ -82,7 +82,7 @@ final class CommandRun implements Attempt.Listener {
     private boolean started;
     private boolean cached;
     private boolean lost;
-    private int crashes;
+    private @Nullable String vanished;
 
     /**
      * Whether a step has waited at a provider, so that the deadline of its invocation is outdated.
@@ -252,7 +252,7 @@ final class CommandRun implements Attempt.Listener {
         }
         if (end instanceof AttemptEnd.Lost loss) {
             lost |= loss.started();
-            crashes += loss.crashed() ? 1 : 0;
+            vanished = loss.crashed() ? last.id() : vanished;
             last.health().failed();
         } else {
             last.health().answered();
@@ -522,8 +522,8 @@ final class CommandRun implements Attempt.Listener {
         return lost;
     }
 
-    int crashes() {
-        return crashes;
+    Optional<String> vanished() {
+        return Optional.ofNullable(vanished);
     }
 
     long startedAt() {

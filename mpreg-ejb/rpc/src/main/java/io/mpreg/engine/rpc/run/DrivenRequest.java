@@ -160,7 +160,7 @@ public final class DrivenRequest extends OpenRequest {
                         report.attempt(),
                         report.durationMs(),
                         run.wasLost(),
-                        run.crashes(),
+                        run.vanished(),
                         hops[run.plan().index()],
                         report.usage());
         post(() -> listener.accept(run.plan(), tried));

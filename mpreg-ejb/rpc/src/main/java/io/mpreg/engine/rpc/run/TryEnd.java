@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param node the node of its last attempt; empty if it has found no provider
  * @param attempts the number of attempts, those of earlier tries included
  * @param lost whether a provider was lost while it may have run the function
- * @param crashes the number of those providers whose node or connection has vanished
+ * @param vanished the id of the last of those providers whose node or connection has vanished
  * @param hops the number of its attempts in other clusters
  */
 public record TryEnd(
@@ -19,12 +19,12 @@ public record TryEnd(
         int attempts,
         double durationMs,
         boolean lost,
-        int crashes,
+        Optional<String> vanished,
         int hops,
         Optional<CommandOutcome.Usage> usage) {
 
     /** Returns the end of a try that has needed no provider. */
     public static TryEnd of(CommandEnd end, int attempts) {
-        return new TryEnd(end, "", attempts, 0, false, 0, 0, Optional.empty());
+        return new TryEnd(end, "", attempts, 0, false, Optional.empty(), 0, Optional.empty());
     }
 }

@@ -7,6 +7,8 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.EventDependency.Operator;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.CallRights;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.fit.DeployedFunctions;
 import io.mpreg.engine.rpc.graph.CommandPlan;
@@ -26,7 +28,12 @@ import java.util.stream.Stream;
  *
  * @param maxBytes the room for a value in a record
  */
-record DecisionChecks(History history, Permissions by, DeployedFunctions functions, long maxBytes) {
+record DecisionChecks(
+        History history,
+        Caller starter,
+        Permissions by,
+        DeployedFunctions functions,
+        long maxBytes) {
 
     /**
      * Refuses an operator who may not make all the calls that a value can reach. They are made with
@@ -62,8 +69,9 @@ record DecisionChecks(History history, Permissions by, DeployedFunctions functio
         return reached;
     }
 
-    /** Refuses arguments that the function of a call cannot take. */
+    /** Refuses arguments that the operator may not choose, or that the function cannot take. */
     void checkArguments(CommandPlan call, ArgumentEdits edits) {
+        CallRights.authorizeArguments(by, starter, call.command().function());
         checkSize(edits.encode());
         functions
                 .misfit(edits.applyTo(call), history)
@@ -73,7 +81,10 @@ record DecisionChecks(History history, Permissions by, DeployedFunctions functio
                         });
     }
 
-    /** Refuses a value that the function cannot have returned, or that later calls cannot use. */
+    /**
+     * Refuses a value that the function cannot have returned, or that later calls cannot or may not
+     * use.
+     */
     void checkValue(CommandPlan call, Payload value) {
         checkSize(value);
         functions
@@ -86,6 +97,9 @@ record DecisionChecks(History history, Permissions by, DeployedFunctions functio
         for (CommandPlan user : reachedFrom(call)) {
             if (history.outcome(history.graph.commandOf(user).index()) == null) {
                 List<ValuePath> paths = pathsInto(call, history.edited(user));
+                if (!paths.isEmpty()) {
+                    CallRights.authorizeArguments(by, starter, user.command().function());
+                }
                 paths.forEach(path -> checkField(json, path, user));
                 if (!paths.isEmpty()
                         && value.equals(Payload.NULL)

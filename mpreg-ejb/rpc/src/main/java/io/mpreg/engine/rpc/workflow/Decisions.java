@@ -114,10 +114,17 @@ record Decisions(
         if (done) {
             checks.checkValue(plan, verdict.payload());
         }
+        return settle(plan, verdict);
+    }
+
+    /** Ends a call by a verdict or a skip, once its row has been asked. */
+    private CompletableFuture<Boolean> settle(CommandPlan plan, EncodedDecision verdict) {
+        int call = plan.index();
         // A step that no try has reached has no row.
-        return history.isCommand(call)
-                        && history.tries(call).attempts() == 0
-                        && !stopping.isInDoubt(plan)
+        return plan.isBuiltIn()
+                        || (history.isCommand(call)
+                                && history.tries(call).attempts() == 0
+                                && !stopping.isInDoubt(plan))
                 ? store(call, verdict)
                 : rows.apply(plan).thenCompose(row -> weigh(plan, verdict, row));
     }
@@ -132,11 +139,16 @@ record Decisions(
         }
         StepEnd known = StepEnd.of(row.error(), row.value());
         if (!known.notDone() && !row.succeeded()) {
+            if (verdict.kind() == Decision.Kind.SKIP && skipsUnread(row)) {
+                return store(call, verdict);
+            }
             throw conflict(
                     verdict,
                     "its provider cannot tell now whether a try has had an effect: "
                             + row.error().map(CommandOutcome.Error::message).orElse("")
-                            + "; try again, or skip the step");
+                            + (lacksProvider(row)
+                                    ? "; deploy its function, or skip the step"
+                                    : "; try again, or skip the step once its function is undeployed"));
         }
         row.value().ifPresent(checks::checkSize);
         Fact.Outcome outcome =
@@ -146,7 +158,8 @@ record Decisions(
         return writer.decide(outcome, row.value().orElse(Payload.NULL))
                 .thenApply(
                         stored -> {
-                            if (!known.agreesWith(verdict)) {
+                            if (verdict.kind() == Decision.Kind.SKIP
+                                    || !known.agreesWith(verdict)) {
                                 throw conflict(
                                         verdict,
                                         "its provider has recorded "
@@ -157,6 +170,13 @@ record Decisions(
                             }
                             return true;
                         });
+    }
+
+    /* Older editions can always skip, and a starter whom the function denies would never get its row. */
+    private boolean skipsUnread(CommandEnd row) {
+        return !history.onPurpose
+                || (row instanceof CommandEnd.Failed failed
+                        && failed.code() == ErrorCode.FORBIDDEN);
     }
 
     /** Returns whether a provider keeps no rows, or has only a void one. */
@@ -176,6 +196,9 @@ record Decisions(
     }
 
     private CompletableFuture<Boolean> store(int call, EncodedDecision verdict) {
+        if (verdict.kind() == Decision.Kind.SKIP) {
+            return storeSkip(history.plan(call));
+        }
         return writer.decide(
                 verdict.kind() == Decision.Kind.DONE
                         ? history.done(call, now)
@@ -183,7 +206,7 @@ record Decisions(
                 verdict.payload());
     }
 
-    /** Goes on without a call. It asks no provider, so that it is always possible. */
+    /** Goes on without a call. */
     private CompletableFuture<Boolean> skip(CommandPlan plan, EncodedDecision skip) {
         Fact.Outcome outcome = history.outcome(plan.index());
         if (outcome != null && outcome.decided()) {
@@ -193,6 +216,10 @@ record Decisions(
         if (!waits.isReached(plan)) {
             throw conflict(skip, "it follows steps that have not ended");
         }
+        return settle(plan, skip);
+    }
+
+    private CompletableFuture<Boolean> storeSkip(CommandPlan plan) {
         boolean stopped = stopping.hasBegun();
         if (plan.command().compensation().isPresent()
                 && stopping.stateOf(plan) == StepState.IN_DOUBT) {

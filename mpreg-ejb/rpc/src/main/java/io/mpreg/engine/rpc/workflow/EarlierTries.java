@@ -140,7 +140,7 @@ record EarlierTries(
                 Math.max(1, attempts),
                 0,
                 false,
-                0,
+                Optional.empty(),
                 0,
                 Optional.empty());
     }

@@ -121,7 +121,19 @@ final class Starts {
     private boolean needsStart(CommandPlan plan) {
         return history.starts.areStored()
                 && History.mayHaveEffect(plan)
-                && (history.isCommand(plan.index()) || !resident.submittedHere);
+                && (history.isCommand(plan.index())
+                        || (history.onPurpose && !resident.submittedHere));
+    }
+
+    /** Stores the start of a try in a record of its own. */
+    void store(CommandPlan plan) {
+        write(
+                new Fact.Start(
+                        plan.index(),
+                        false,
+                        services.requests()
+                                .selector()
+                                .inThisProcess(plan.requirements(), resident.priority)));
     }
 
     boolean isProvided(CommandPlan plan) {
@@ -137,13 +149,13 @@ final class Starts {
 
     /* Innocent steps run beside the one that kills its server. Suspects take turns, so that the next crash shows the culprit. */
     private String turnOf(CommandPlan plan) {
-        return history.crashes(plan.index()) >= Verdicts.SUSPECT_CRASHES
+        return history.vanished(plan.index()).size() >= Verdicts.SUSPECT_CRASHES
                 ? FunctionTurns.SUSPECTS
                 : plan.command().function();
     }
 
     private long turnEnd(int index) {
-        int further = history.crashes(index) - Verdicts.SUSPECT_CRASHES;
+        int further = history.vanished(index).size() - Verdicts.SUSPECT_CRASHES;
         return further < 0
                 ? Waits.NEVER
                 : calls.shown(index)

@@ -103,6 +103,7 @@ final class Workflow implements WorkflowView.Present {
                 new Verdicts(
                         history,
                         store.services.retries(),
+                        store.services.requests().selector()::isListed,
                         TriggeredCalls.includes(call.request())
                                 ? settings.triggeredLifetimeMs()
                                 : settings.lifetime().toMillis(),
@@ -288,7 +289,7 @@ final class Workflow implements WorkflowView.Present {
     private void start(CommandPlan plan, StepState state, long now) {
         boolean lacksStart = state.callsFunction() && starts.lacksStart(plan);
         if (lacksStart && starts.isProvided(plan)) {
-            write(new Fact.Start(plan.index(), false), Payload.NULL);
+            starts.store(plan);
         } else {
             calls.start(plan, state, lacksStart)
                     .ifPresent(
@@ -372,7 +373,7 @@ final class Workflow implements WorkflowView.Present {
                 || !pause.obstacle()
                 || !earlier.obstacle()
                 || earlier.doubt() != pause.doubt()
-                || earlier.crashes() != pause.crashes()
+                || !earlier.vanished().equals(pause.vanished())
                 || earlier.hold() != pause.hold()
                 || history.starts.isOpen(pause.call())
                 || history.isOvertaken(pause.call())
@@ -474,6 +475,7 @@ final class Workflow implements WorkflowView.Present {
                 calls::voidRow,
                 new DecisionChecks(
                         history,
+                        call.stored().caller(),
                         by,
                         store.services.fit().functions(),
                         store.records.maxBytes() - Verdicts.FACT_BYTES),
