@@ -306,6 +306,15 @@ class WorkflowDecisionsTest extends RestFixture {
     }
 
     @Test
+    void anAdminFinishesAWorkflowWithoutTheRolesOfItsStarter() {
+        caller = user("ann", "payroll");
+        submit("w", SAGA);
+        caller = user("root", "mpreg-admin");
+        decide(200, EDIT + "'args':[]");
+        assertThat(calls).endsWith("pay[]", "ship[9]");
+    }
+
+    @Test
     void aDecisionForAKindGoesByPagesOverAllNodesAndCountsRefusals() {
         for (int i = 0; i < 60; i++) {
             submit(

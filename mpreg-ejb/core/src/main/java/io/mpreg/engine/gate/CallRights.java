@@ -77,13 +77,13 @@ public final class CallRights {
         }
     }
 
-    /* The higher roles of the node include the lower ones, but none of an application. */
+    /*
+     * An operator has the node's lower roles, but none of an application. An admin must be able to finish any workflow, and could restore one with any starter.
+     */
     private static boolean covers(Caller caller, String role) {
-        boolean operates =
-                caller.principal().isEmpty()
-                        || caller.hasRole(RoleNames.OPERATOR)
-                        || caller.hasRole(RoleNames.ADMIN);
+        boolean operates = caller.principal().isEmpty() || caller.hasRole(RoleNames.OPERATOR);
         return caller.hasRole(role)
+                || caller.hasRole(RoleNames.ADMIN)
                 || (operates && RoleNames.ALL.contains(role) && !role.equals(RoleNames.ADMIN));
     }
 
