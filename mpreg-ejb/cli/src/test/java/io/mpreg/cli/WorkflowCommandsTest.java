@@ -82,10 +82,10 @@ class WorkflowCommandsTest extends ScriptedNode {
                 .containsExactly(
                         "ship has failed",
                         "",
-                        "STEP     STATE            FUNCTION       FAILURES  NEXT TRY  AFTER",
-                        "reserve  succeeded        stock.reserve         0  -",
-                        "  undo   retrying, stuck  stock.release         5  -",
-                        "ship     timed out        parcels.ship          1  -         event paid.17, res…",
+                        "STEP     STATE        FUNCTION       FAILURES  NEXT TRY  AFTER",
+                        "reserve  succeeded    stock.reserve         0  -",
+                        "  undo   held, stuck  stock.release         5  -",
+                        "ship     timed out    parcels.ship          1  -         event paid.17, reserve",
                         "",
                         "undo reserve: " + error + "\\u001b[2J");
     }

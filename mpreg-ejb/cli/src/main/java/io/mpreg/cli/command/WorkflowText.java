@@ -188,7 +188,8 @@ final class WorkflowText {
 
     private static String state(Row row) {
         String cause = row.text("cause");
-        return words(row.text("state"))
+        boolean held = row.text("state").equals("RETRYING") && row.text("dueAt").isEmpty();
+        return (held ? "held" : words(row.text("state")))
                 + (cause.isEmpty() || cause.equals(row.text("state")) ? "" : ", " + words(cause))
                 + (row.text("inDoubt").equals("true") ? ", in doubt" : "")
                 + (row.text("stuck").equals("true") ? ", stuck" : "");
