@@ -5,7 +5,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.queue.cluster.send.InheritedSend;
+import io.mpreg.engine.queue.spi.client.InheritedSend;
 import io.mpreg.engine.topic.QueueKind;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -56,7 +56,7 @@ final class InheritedCommits {
         long bytes = 0;
         while (parked.hasNext()) {
             InheritedSend one = parked.next();
-            boolean missing = !deposited.contains(one.send().id());
+            boolean missing = !deposited.contains(one.id());
             if (!run.isEmpty()
                     && (!missing
                             || bytes >= FULL_BYTES
@@ -67,7 +67,7 @@ final class InheritedCommits {
             }
             if (missing) {
                 run.add(one);
-                bytes += TransactionMemory.weight(one.send().content().size());
+                bytes += TransactionMemory.weight(one.content().size());
             }
         }
         if (!run.isEmpty()) {

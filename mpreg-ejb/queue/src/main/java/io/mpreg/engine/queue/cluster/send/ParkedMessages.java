@@ -15,6 +15,7 @@ import io.mpreg.engine.queue.live.QueueWriter;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.SendOrigin;
+import io.mpreg.engine.queue.spi.client.InheritedSend;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.time.Scheduler;
@@ -136,7 +137,15 @@ final class ParkedMessages implements SendForwarder.Route {
                 .get(Parking.COMMIT)
                 .map(Long::parseLong)
                 .filter(since -> since != 0 && item.send().deadReason().isEmpty())
-                .map(since -> new InheritedSend(item.send(), since, item.firstSender()));
+                .map(
+                        since ->
+                                new InheritedSend(
+                                        item.send().id(),
+                                        item.send().content(),
+                                        item.send().terms(),
+                                        item.send().ownLife(),
+                                        since,
+                                        item.firstSender()));
     }
 
     void wake() {

@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.cluster.send;
 
 import io.mpreg.api.Ulid;
+import io.mpreg.engine.queue.spi.client.InheritedSend;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;

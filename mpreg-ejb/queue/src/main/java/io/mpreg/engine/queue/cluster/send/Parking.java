@@ -22,6 +22,7 @@ import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.client.InheritedSend;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.bin.BinaryWriter;
