@@ -96,9 +96,11 @@ class RouteRightsTest extends RestFixture {
         caller = ADA;
         at = "b";
         send(201, "PUT /queues/spare");
+        caller = user("ann", "mpreg-client");
         send(
                 200,
                 "POST /workflows {'requestId':'w','commands':[{'name':'s','function':'f','delayMs':86400000}]}");
+        caller = ADA;
         message = send(200, "POST /queues/q/messages {'payload':'secret'}").text("messageId");
         at = "a";
         log.setLevel(Level.INFO);
