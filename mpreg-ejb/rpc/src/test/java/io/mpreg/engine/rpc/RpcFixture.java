@@ -119,10 +119,16 @@ public final class RpcFixture {
 
     /** Starts RPC that can restart, with queues in a journal on a simulated disk. */
     static RpcFixture onJournal(long seed) {
+        return onJournal(seed, SimJournal.SEGMENT);
+    }
+
+    /** Returns one whose journal takes a larger burst, which would otherwise wait in real time. */
+    static RpcFixture onJournal(long seed, int segment) {
         RpcFixture fixture = new RpcFixture(new TreeCodec());
         fixture.journal =
                 new SimJournal(
-                        new Platform(fixture.time, fixture.time, Runnable::run, Thread::new));
+                        new Platform(fixture.time, fixture.time, Runnable::run, Thread::new),
+                        segment);
         return fixture.startDurable(seed);
     }
 

@@ -51,7 +51,7 @@ class StepCourseTest {
     private static final Command PAY = Command.of("pay", "pay");
     private static final Command MAIL = Command.of("mail", "do");
 
-    private final RpcFixture fixture = RpcFixture.onJournal(5);
+    private final RpcFixture fixture = RpcFixture.onJournal(5, 256 << 10);
     private final List<String> ran = new ArrayList<>();
     private final CompletableFuture<String> slow = new CompletableFuture<>();
     private String edition = "0.5";
@@ -319,7 +319,6 @@ class StepCourseTest {
         assertThat(payments()).isBetween(1, 99);
         pay = null;
         crash();
-        // The small journal refuses a part of the burst of pauses at first.
         pass(3);
         assertThat(ids)
                 .filteredOn(
