@@ -19,6 +19,7 @@ import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.cluster.spi.RequestHandler;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.cluster.spi.Standing;
+import io.mpreg.engine.cluster.spi.Witness;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.time.HybridClock;
 import io.mpreg.engine.time.Platform;
@@ -72,6 +73,7 @@ public final class Cluster implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile List<Member> members;
     private volatile Standing standing = new ViewStanding(this);
+    private volatile Witness witness = Witness.NONE;
 
     /**
      * Creates a member that is alone.
@@ -206,6 +208,16 @@ public final class Cluster implements AutoCloseable {
     /** Sets the source of {@link #standing()}, before the cluster starts. */
     public void standing(Standing source) {
         standing = source;
+    }
+
+    /** Returns the casting vote of a pair. */
+    public Witness witness() {
+        return witness;
+    }
+
+    /** Sets the casting vote, before the registry and the systems open. */
+    public void witness(Witness vote) {
+        witness = vote;
     }
 
     public Catalog catalog() {
