@@ -18,7 +18,7 @@ public final class DefinitionGate {
 
     private static final long RETRY_AFTER_MS = 1_000;
 
-    private final Standing standing;
+    private final Freshness standing;
     private final long limit;
     private volatile boolean empty = true;
 
@@ -31,7 +31,7 @@ public final class DefinitionGate {
     private record Held(int size, CompletableFuture<Void> ready, CompletableFuture<Boolean> turn) {}
 
     /** Creates a gate that holds about {@code limit} bytes. */
-    public DefinitionGate(Standing standing, long limit) {
+    public DefinitionGate(Freshness standing, long limit) {
         this.standing = standing;
         this.limit = limit;
     }

@@ -2,7 +2,7 @@ package io.mpreg.engine.cluster.spi;
 
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+
 
 /**
  * This node's knowledge of its cluster. A view says who answers now; only the standing says whether
@@ -10,18 +10,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p><b>Threads.</b> Thread-safe. No method blocks.
  */
-public interface Standing {
-    /**
-     * Returns whether this node misses no definition and has the catalog of every member in its
-     * view. It is cheap enough for each message.
-     */
-    boolean isCurrent();
-
-    /**
-     * Returns a future that completes when this node is current. After a bounded wait it fails with
-     * {@code UNAVAILABLE}, and says what the node waits for.
-     */
-    CompletableFuture<Void> whenCurrent();
+public interface Standing extends Freshness {
 
     /**
      * Returns whether this node would know it if it were forgotten. It is cheap enough for each
@@ -45,6 +34,11 @@ public interface Standing {
      */
     default Set<String> voters() {
         return nodes();
+    }
+
+    /** Returns the votes of the cluster as they are now. */
+    default Quorum quorum() {
+        return Quorum.of(voters());
     }
 
     /** Returns the nodes that are not in the view. They may hold what no member has. */

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.cluster;
 
+import io.mpreg.engine.cluster.spi.Freshness;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.QueueBinding;
@@ -17,14 +18,14 @@ import java.util.function.Consumer;
 
 /**
  * The bindings of a member's configuration, which it can make only once it is current. As a {@link
- * Standing} it counts as current only after that, so that no message is routed without them.
+ * Freshness} it counts as current only after that, so that no message is routed without them.
  *
  * <p><b>Threads.</b> Thread-safe. One loop makes the bindings.
  */
-public final class ConfiguredBindings implements Standing {
+public final class ConfiguredBindings implements Freshness {
     private static final Logger LOG = System.getLogger(ConfiguredBindings.class.getName());
 
-    private final Standing member;
+    private final Freshness member;
     private final Consumer<QueueBinding> declare;
     private final SerialLoop.Step loop;
     private final Queue<QueueBinding> pending;
@@ -147,15 +148,7 @@ public final class ConfiguredBindings implements Standing {
         return made;
     }
 
-    @Override
-    public Set<String> nodes() {
-        return member.nodes();
-    }
-
-    @Override
-    public Set<String> away() {
-        return member.away();
-    }
+    
 
     void close() {
         closed = true;
