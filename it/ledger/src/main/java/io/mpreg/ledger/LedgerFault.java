@@ -18,7 +18,9 @@ public enum LedgerFault {
     RENAME,
     WEEKEND,
     LOCKED_STEP,
-    HANGING_STEP;
+    HANGING_STEP,
+    CUT,
+    PAUSE;
 
     /** Returns the faults of a list such as {@code kill,full-queue}; all for an empty one. */
     public static List<LedgerFault> parse(String list) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -109,6 +110,8 @@ public final class LedgerRun {
         Answer exception = any(Answer.INVALID, Answer.UNREACHABLE);
         switch (fault) {
             case KILL -> kill(begin);
+            case CUT -> cut(length, begin);
+            case PAUSE -> pause(length, begin);
             case LOCKED_TABLE ->
                     lockTable(
                             any(
@@ -133,23 +136,62 @@ public final class LedgerRun {
     private void kill(Consumer<Object> begin) throws Exception {
         int victim = random.nextInt(site.nodes());
         int desk = any(victim, random.nextInt(site.nodes()));
-        boolean staysDown = site.nodes() >= 3 && random.nextInt(3) > 0;
+        boolean staysDown = site.hasFailover() && random.nextInt(3) > 0;
         begin.accept(
                 "node %d, %s".formatted(victim, staysDown ? "which stays down" : "back at once"));
         partners.expectRetries(Kind.values());
         site.strikeAmid(() -> traffic.offer(WAVE, desk), () -> site.kill(victim));
         if (staysDown) {
-            traffic.post(
-                    WAVE,
-                    IntStream.range(0, site.nodes())
-                            .filter(node -> node != victim)
-                            .boxed()
-                            .toList());
-            awaitDueTimeAfter(judge.lastDueTime(), Traffic.PATIENCE);
-            violations.addAll(awaitWork(Traffic.PATIENCE, "receipts", judge.workSoFar()));
-            expectSagas(Traffic.PATIENCE, "TRUE");
+            expectAllWorkAt(nodesThat(node -> node != victim));
         }
         site.restart(victim);
+    }
+
+    private void cut(Duration length, Consumer<Object> begin) throws Exception {
+        int victim = random.nextInt(site.nodes());
+        int desk = random.nextInt(site.nodes());
+        begin.accept("node " + victim + ", " + length);
+        partners.expectRetries(Kind.values());
+        site.strikeAmid(() -> traffic.offer(WAVE, desk), () -> site.cut(victim));
+        site.pass(length);
+        if (site.hasFailover()) {
+            // Either node of a pair may win.
+            expectAllWorkAt(awaitMajority(site::isServing));
+        }
+        site.heal();
+    }
+
+    /* The open transactions of a paused node keep their locks, for which any work may wait. */
+    private void pause(Duration length, Consumer<Object> begin) throws Exception {
+        int victim = random.nextInt(site.nodes());
+        begin.accept("node " + victim + ", " + length);
+        partners.expectRetries(Kind.values());
+        site.strikeAmid(
+                () -> traffic.offer(WAVE, (victim + 1) % site.nodes()), () -> site.pause(victim));
+        site.pass(length);
+        if (site.hasFailover()) {
+            traffic.post(WAVE, awaitMajority(node -> node != victim && site.isServing(node)));
+        }
+        site.heal();
+    }
+
+    private List<Integer> awaitMajority(IntPredicate serves) throws Exception {
+        if (!traffic.within(site.promptly(), () -> nodesThat(serves).size() == site.nodes() - 1)) {
+            throw new IllegalStateException(
+                    "all nodes but one must serve, but these do: " + nodesThat(serves));
+        }
+        return nodesThat(serves);
+    }
+
+    private List<Integer> nodesThat(IntPredicate condition) {
+        return IntStream.range(0, site.nodes()).filter(condition).boxed().toList();
+    }
+
+    private void expectAllWorkAt(List<Integer> nodes) throws Exception {
+        traffic.post(WAVE, nodes);
+        awaitDueTimeAfter(judge.lastDueTime(), Traffic.PATIENCE);
+        violations.addAll(awaitWork(Traffic.PATIENCE, "receipts", judge.workSoFar()));
+        expectSagas(Traffic.PATIENCE, "TRUE");
     }
 
     private void lockTable(Kind kind, Duration length, Consumer<Object> begin) throws Exception {

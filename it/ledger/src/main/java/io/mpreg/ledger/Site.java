@@ -40,6 +40,14 @@ public interface Site {
 
     int nodes();
 
+    /** Returns whether the other nodes go on when one is lost. */
+    default boolean hasFailover() {
+        return nodes() >= 3;
+    }
+
+    /** Returns whether a running node belongs to a majority. */
+    boolean isServing(int node);
+
     /** Returns the version with which the nodes begin. */
     default Version firstVersion() {
         return Version.FIRST;
@@ -70,6 +78,15 @@ public interface Site {
 
     /** Starts a killed node, and waits until the next one may fail. */
     void restart(int node) throws Exception;
+
+    /** Suspends a node's process. */
+    void pause(int node) throws Exception;
+
+    /** Cuts a node off from the others. It keeps its database and its clients. */
+    void cut(int node) throws Exception;
+
+    /** Ends a pause or cut, and waits until the next node may fail. */
+    void heal() throws Exception;
 
     /** Gives all nodes a version, and waits until it runs. */
     void deploy(Version version) throws Exception;

@@ -57,8 +57,8 @@ class KitLedgerTest {
     /** The seeds take the faults in turn. A fault has three nodes at every third of its turns. */
     @TestFactory
     Stream<DynamicTest> everyDurableMethodTakesEffectOnce() {
-        List<LedgerFault> faults =
-                LedgerFault.parse(System.getProperty("ledger.faults", "")).stream()
+        String chosen = System.getProperty("ledger.faults", "");
+List<LedgerFault> faults = LedgerFault.parse(chosen).stream().filter(fault -> fault != LedgerFault.PAUSE || !chosen.isBlank())
                         .filter(fault -> !(SAGAS_ONLY && fault.needsEntries()))
                         .toList();
         int first = Integer.getInteger("ledger.first", 0);

@@ -1,5 +1,8 @@
 package io.mpreg.ledger;
 
+import io.mpreg.engine.gate.Action;
+import io.mpreg.api.MpregException;
+import io.mpreg.bench.UsageException;
 import com.arjuna.ats.jta.common.JTAEnvironmentBean;
 import com.arjuna.ats.jta.common.jtaPropertyManager;
 import io.agroal.api.AgroalDataSource;
@@ -172,7 +175,16 @@ final class KitSite implements Site, AutoCloseable {
         cluster.nodes().get(node).restart();
     }
 
-    @Override
+    @Override public boolean isServing(int node) {
+try { return cluster.nodes().get(node).client().counters().increment("probe") > 0; } catch (MpregException withoutMajority) { return false; } }
+
+@Override public void pause(int node) { throw new UsageException("the test kit cannot pause a node; use it/bench/bench ledger"); }
+
+@Override public void cut(int node) { cluster.nodes().get(node).isolate(); }
+
+@Override public void heal() { cluster.heal(); }
+
+@Override
     public void deploy(Version version) {
         cluster.nodes().forEach(node -> node.restartWith(beans(version)));
     }

@@ -6,6 +6,7 @@ import io.mpreg.bench.server.Servers;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
+import io.mpreg.faults.rig.Fault;
 import io.mpreg.faults.rig.Rig;
 import io.mpreg.faults.rig.RigNode;
 import io.mpreg.ledger.Site;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -147,6 +149,28 @@ final class ServerSite implements Site, AutoCloseable {
 
     @Override
     public void restart(int node) throws IOException, InterruptedException {
+        makeWhole();
+    }
+
+    @Override
+    public boolean isServing(int node) {
+        return rig.nodes().get(node).probe().obstacle(Set.of()).isEmpty();
+    }
+
+    @Override
+    public void pause(int node) throws IOException, InterruptedException {
+        disconnect();
+        rig.strike(Fault.PAUSE, rig.nodes().get(node));
+    }
+
+    @Override
+    public void cut(int node) throws IOException, InterruptedException {
+        disconnect();
+        rig.strike(Fault.CUT, rig.nodes().get(node));
+    }
+
+    @Override
+    public void heal() throws IOException, InterruptedException {
         makeWhole();
     }
 
