@@ -136,7 +136,7 @@
     <nullaway.options>-XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,jakarta.annotation.Resource,jakarta.ejb.EJB,jakarta.persistence.PersistenceContext,org.jboss.arquillian.test.api.ArquillianResource -XepOpt:NullAway:CustomInitializerAnnotations=jakarta.annotation.PostConstruct -XepOpt:NullAway:HandleTestAssertionLibraries=true</nullaway.options>
 
     <!-- The simulated clock, disk and network. They lie in the engine's modules, whose tests use them, and only the test kit ships them. -->
-    <simulators>**/VirtualTime*,**/HeapFolder*,**/SimulatedGroup*,**/SimulatedNetwork*,**/HeapStreams*,**/MemoryStore*</simulators>
+    <simulators>**/VirtualTime*,**/HeapFolder*,**/SimulatedDatabase*,**/SimulatedGroup*,**/SimulatedNetwork*,**/HeapStreams*,**/MemoryStore*</simulators>
 
     <!-- The quick tier. The profiles slow, all and release select other tags. -->
     <unit.tags>!slow &amp; !external &amp; !release</unit.tags>

@@ -124,7 +124,7 @@ class ArchitectureTest {
                     .should()
                     .dependOnClassesThat()
                     .haveNameMatching(
-                            ".*\\.(VirtualTime|HeapFolder|Simulated(Group|Network)|HeapStreams|MemoryStore).*");
+                            ".*\\.(VirtualTime|HeapFolder|Simulated(Database|Group|Network)|HeapStreams|MemoryStore).*");
 
     @ArchTest
     static final ArchRule enginePackagesFormNoCycle =
