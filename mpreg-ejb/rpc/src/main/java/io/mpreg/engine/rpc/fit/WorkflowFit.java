@@ -41,7 +41,7 @@ public final class WorkflowFit {
 
         String text() {
             return reason
-                    + "; deploy the former method again until they have ended, or change them with 'mpreg workflow edit' or 'cancel'";
+                    + "; deploy the former method again until they have ended, or use 'mpreg workflow edit' if only its parameters have changed, and otherwise 'verdict' or 'cancel'";
         }
     }
 
