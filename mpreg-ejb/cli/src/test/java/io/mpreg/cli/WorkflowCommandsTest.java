@@ -158,6 +158,17 @@ class WorkflowCommandsTest extends ScriptedNode {
     }
 
     @Test
+    void aKeptSignalShowsItsWorkflowAndName() {
+        replies.add(
+                "{"
+                        + INFO
+                        + ",'steps':[{'name':'deliver','call':{'state':'WAITING','arguments':'w, paid, 1'}}]}");
+
+        assertThat(run("workflow", "info", "s", "--payload").out().lines())
+                .contains("arguments of deliver: w, paid, 1");
+    }
+
+    @Test
     void aSignalTakesAnId() {
         replies.add("{'delivered':true}");
 

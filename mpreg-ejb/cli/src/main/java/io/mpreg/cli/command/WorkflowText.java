@@ -115,6 +115,15 @@ final class WorkflowText {
                             + ": "
                             + next.text("args"));
         }
+        for (Row step : workflow.rows("steps")) {
+            // Only these tell the workflow and the name of a kept signal.
+            if (step.row("call").text("state").equals("WAITING")) {
+                addIfAny(
+                        lines,
+                        "arguments of " + step.text("name") + ": ",
+                        step.row("call").text("arguments"));
+            }
+        }
         return lines;
     }
 

@@ -79,6 +79,23 @@ class SignalsTest extends ClusterFixture {
         assertThat(rpc("c").workflows(WorkflowQuery.all()).kinds()).isEmpty();
     }
 
+    @Test
+    void theStatusOfAKeptSignalHasItsWorkflowAndName() {
+        start();
+        assertThat(signal("b", "w", 1)).isFalse();
+        lab.pass(2_000);
+        String kept =
+                lab.blocking(() -> rpc("b").workflows(WorkflowQuery.all().kind("mpreg.signal")))
+                        .workflows()
+                        .get(0)
+                        .requestId();
+
+        var call = lab.blocking(() -> rpc("b").status(kept)).orElseThrow().steps().get(0).call();
+
+        assertThat(call.state()).hasToString("WAITING");
+        assertThat(call.arguments()).contains("\"w\", \"paid\", 1");
+    }
+
     private boolean pay(String node, String payment) {
         return lab.await(rpc(node).signalAsync("w", "paid", payment, Optional.of(payment)));
     }
