@@ -9,6 +9,8 @@ import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.cluster.spi.Quorum;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.raft.StoreAge;
@@ -26,6 +28,7 @@ import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +37,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The consensus groups of a cluster, on one of its nodes. Names with the same number of replicas
@@ -44,6 +48,9 @@ import java.util.function.Supplier;
 public final class ConsensusGroups implements AutoCloseable {
     /** The least number of groups of each size. A larger cluster has one for each node to lead. */
     private static final int MIN_SLOTS = 8;
+
+    /** The time for which a stopping node waits until its partner has the proxies. */
+    private static final Duration PROXY_TIME = Duration.ofSeconds(5);
 
     private record Slot(String name, int size) {}
 
@@ -64,6 +71,7 @@ public final class ConsensusGroups implements AutoCloseable {
     private final LogSalvage salvage;
     private final SplittableRandom random;
     private final Questions questions;
+    private volatile Predicate<String> elastic = group -> false;
 
     /** The recent foundings by slot, which may have no leader yet. */
     private final Map<String, CompletableFuture<Nothing>> foundings = new ConcurrentHashMap<>();
@@ -95,6 +103,7 @@ public final class ConsensusGroups implements AutoCloseable {
                         this::token,
                         directory::nodesWithSpace,
                         directory::newcomers,
+                        this::allowsProxy,
                         new StoreAge(cluster, disk, "replicas", ConsensusProtocol.QUEUES),
                         directory::announce,
                         new LongAdder());
@@ -117,6 +126,23 @@ public final class ConsensusGroups implements AutoCloseable {
         // Before the replicas run, the answer would be that this node has no files.
         questions.answerLater(ConsensusProtocol.FILES, (from, wanted) -> replicas.export(wanted));
         directory.announceHost(true);
+    }
+
+    /**
+     * Sets the test for the groups whose queues need no more replicas than the cluster has nodes.
+     */
+    public void elastic(Predicate<String> groups) {
+        elastic = groups;
+    }
+
+    /** Returns whether a group goes on with one of two nodes if the other stops in order. */
+    public boolean allowsProxy(ReplicaIdentity replica) {
+        return replica.size() == 3
+                && cluster.releaseGate().hasReached(ReleaseLevel.V0_5)
+                && !cluster.standing().quorum().isSeated()
+                && cluster.standing().expected().size() == 2
+                && (replica.founders().stream().anyMatch(ReplicaId::isSeat)
+                        || elastic.test(replica.group()));
     }
 
     public LogSalvage salvage() {
@@ -143,7 +169,7 @@ public final class ConsensusGroups implements AutoCloseable {
 
     /** Returns the commands of operators. */
     public GroupPlacements placements() {
-        return new GroupPlacements(directory, this::place);
+        return new GroupPlacements(directory, cluster.standing().quorum(), this::place);
     }
 
     /** Returns the command for groups whose majority is gone for good. */
@@ -178,7 +204,11 @@ public final class ConsensusGroups implements AutoCloseable {
      */
     public List<GroupDirectory.KnownGroup> candidates(String name, int size) {
         List<GroupDirectory.KnownGroup> own = startingWith(slot(name, size));
-        return own.isEmpty() && directory.load().size() < size ? startingWith(size + "-") : own;
+        Quorum quorum = cluster.standing().quorum();
+        Set<String> hosts = directory.load().keySet();
+        boolean few =
+                isForPair(quorum, size) ? !hosts.containsAll(quorum.voters()) : hosts.size() < size;
+        return own.isEmpty() && few ? startingWith(size + "-") : own;
     }
 
     private List<GroupDirectory.KnownGroup> startingWith(String prefix) {
@@ -207,10 +237,7 @@ public final class ConsensusGroups implements AutoCloseable {
         if (startingWith(slot).stream().anyMatch(group -> group.leader().isPresent())) {
             return CompletableFuture.completedFuture(Nothing.VALUE);
         }
-        List<ReplicaId> founders =
-                directory.founders(size).stream()
-                        .map(node -> new ReplicaId(node, token()))
-                        .toList();
+        List<ReplicaId> founders = founders(size);
         if (founders.size() < size) {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE,
@@ -239,6 +266,28 @@ public final class ConsensusGroups implements AutoCloseable {
                         host.platform()
                                 .timers()
                                 .schedule(ConsensusProtocol.TIMEOUT, () -> foundings.remove(slot)));
+    }
+
+    private static boolean isForPair(Quorum quorum, int size) {
+        return size == 3 && quorum.isSeated() && !quorum.outgrown() && quorum.voters().size() == 2;
+    }
+
+    /* A partner that is away misses its invitation, and is later filled as after the loss of its disk. */
+    private List<ReplicaId> founders(int size) {
+        Quorum quorum = cluster.standing().quorum();
+        Stream<String> names =
+                isForPair(quorum, size)
+                        ? Stream.concat(
+                                        directory.founders(size).stream()
+                                                .filter(quorum.voters()::contains),
+                                        quorum.names().stream())
+                                .distinct()
+                        : directory.founders(size).stream();
+        return names.map(
+                        name ->
+                                new ReplicaId(
+                                        name, name.equals(Quorum.SEAT) ? quorum.seat() : token()))
+                .toList();
     }
 
     private CompletableFuture<Nothing> invite(
@@ -307,6 +356,18 @@ public final class ConsensusGroups implements AutoCloseable {
     public void leave() {
         directory.announceHost(false);
         replicas.leave();
+        cluster.await(
+                cluster.workers()
+                        .until(() -> hosted().stream().noneMatch(this::awaitsProxy), PROXY_TIME),
+                PROXY_TIME);
+    }
+
+    private boolean awaitsProxy(ReplicaIdentity mine) {
+        return allowsProxy(mine)
+                && directory.hosts().stream().anyMatch(directory.holders(mine.group())::contains)
+                && directory.find(mine.group()).stream()
+                        .flatMap(group -> group.status().members().stream())
+                        .noneMatch(one -> one.isProxy() && !one.equals(mine.self().proxy()));
     }
 
     /** Undoes {@link #leave}. */

@@ -3,7 +3,11 @@ package io.mpreg.engine.consensus;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.Quorum;
+import io.mpreg.engine.cluster.spi.VoteStatus;
+import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.spi.GroupStatus;
+import io.mpreg.engine.consensus.spi.ReplicaId;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -60,6 +64,19 @@ public final class GroupDirectory {
     GroupDirectory(Cluster cluster, String kind) {
         this.kind = kind;
         this.cluster = cluster;
+    }
+
+    /** Returns each announcement of a replica of queues. */
+    public static Stream<GroupStatus> announcedForQueues(Cluster cluster) {
+        return cluster.members().stream()
+                .flatMap(
+                        member ->
+                                cluster
+                                        .catalog()
+                                        .entries(member, ConsensusProtocol.QUEUES.catalogKind())
+                                        .values()
+                                        .stream())
+                .map(STATUS::read);
     }
 
     /** Follows the catalog, and passes on each announcement of another node. */
@@ -193,12 +210,32 @@ public final class GroupDirectory {
      * every node sees who is absent.
      */
     public List<String> behind(KnownGroup group) {
-        Set<String> behind = new TreeSet<>(group.status.nodes());
+        Set<String> behind = new TreeSet<>(Quorum.withoutSeat(group.status.nodes()));
         holders(group.status.id()).stream()
                 .filter(cluster.members()::contains)
                 .forEach(member -> behind.remove(member.node()));
         behind.addAll(group.status.behind());
         return List.copyOf(behind);
+    }
+
+    /** Returns the votes that the members have in a group: their own, the seat's and a proxy's. */
+    public long votes(String id) {
+        List<String> present = holders(id).stream().map(Member::node).toList();
+        List<ReplicaId> members = find(id).map(group -> group.status.members()).orElse(List.of());
+        boolean seated = members.contains(ReplicaId.seat(cluster.standing().quorum().seat()));
+        boolean third =
+                members.stream()
+                        .filter(one -> present.contains(one.node()))
+                        .anyMatch(
+                                one ->
+                                        members.contains(one.proxy())
+                                                || (seated && canTakeOver(one.node())));
+        return present.size() + (third ? 1L : 0);
+    }
+
+    /** Returns whether a member has the seat's vote, or could win it now. */
+    public boolean canTakeOver(String node) {
+        return cluster.witness().status().of(node).filter(VoteStatus.Node::canTakeOver).isPresent();
     }
 
     /** Returns all groups, sorted by id. */

@@ -3,6 +3,7 @@ package io.mpreg.engine.consensus;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.consensus.spi.GroupStatus;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.wire.text.LogText;
@@ -25,10 +26,13 @@ import java.util.function.Predicate;
  */
 public final class GroupPlacements {
     private final GroupDirectory directory;
+    private final Quorum quorum;
     private final BiConsumer<String, Placement> leaders;
 
-    GroupPlacements(GroupDirectory directory, BiConsumer<String, Placement> leaders) {
+    GroupPlacements(
+            GroupDirectory directory, Quorum quorum, BiConsumer<String, Placement> leaders) {
         this.directory = directory;
+        this.quorum = quorum;
         this.leaders = leaders;
     }
 
@@ -41,6 +45,19 @@ public final class GroupPlacements {
                         .findAny()
                         .orElseThrow(() -> ConsensusGroups.leaderless(id));
         List<String> nodes = placement.nodes();
+        if (followsPair(group)) {
+            if (!Quorum.withoutSeat(nodes).stream()
+                    .sorted()
+                    .toList()
+                    .equals(Quorum.withoutSeat(quorum.names()))) {
+                throw MpregRequestException.field(
+                        "nodes",
+                        "the groups of a pair stay on "
+                                + quorum.names()
+                                + "; a third node gets replicas after 10 minutes, or when one of these stops");
+            }
+            nodes = quorum.names();
+        }
         if (nodes.size() != group.size() || Set.copyOf(nodes).size() != group.size()) {
             throw MpregRequestException.field(
                     "nodes", "it must name " + group.size() + " different nodes");
@@ -56,7 +73,11 @@ public final class GroupPlacements {
                 && !(nodes.contains(placement.leader()) && running.contains(placement.leader()))) {
             throw MpregRequestException.field("leader", "it must be a running one of " + nodes);
         }
-        leaders.accept(id, placement);
+        leaders.accept(id, new Placement(nodes, placement.leader()));
+    }
+
+    private boolean followsPair(GroupStatus group) {
+        return group.size() == 3 && quorum.isSeated() && !quorum.outgrown();
     }
 
     /**
@@ -71,9 +92,21 @@ public final class GroupPlacements {
     public int replace(String node, Predicate<String> chosen) {
         Map<String, Integer> load = directory.load();
         Map<String, Placement> moves = new TreeMap<>();
+        int following = 0;
         for (GroupDirectory.KnownGroup known : directory.all()) {
             GroupStatus group = known.status();
-            if (group.target().contains(node) && chosen.test(group.id())) {
+            if (Quorum.withoutSeat(group.target()).contains(node) && chosen.test(group.id())) {
+                if (followsPair(group)) {
+                    if (quorum.voters().contains(node) || quorum.voters().size() < 2) {
+                        throw MpregException.of(
+                                ErrorCode.CONFLICT,
+                                "the groups of a pair follow its nodes; start a further node, which takes the replicas once node '"
+                                        + node
+                                        + "' has stopped");
+                    }
+                    following++;
+                    continue;
+                }
                 List<String> nodes =
                         new ArrayList<>(
                                 group.target().stream()
@@ -98,11 +131,11 @@ public final class GroupPlacements {
                 moves.put(group.id(), new Placement(nodes, ""));
             }
         }
-        if (moves.isEmpty() && !load.containsKey(node)) {
+        if (moves.isEmpty() && following == 0 && !load.containsKey(node)) {
             throw MpregRequestException.notFound("node", node);
         }
         moves.forEach(leaders);
-        return moves.size();
+        return moves.size() + following;
     }
 
     /**
@@ -119,10 +152,12 @@ public final class GroupPlacements {
                                 group ->
                                         group.leader().isPresent()
                                                 && group.status().moving().equals(Placement.NONE)
-                                                && group.status().members().size()
+                                                && group.status().nodes().size()
                                                         == group.status().size()
                                                 && load.keySet()
-                                                        .containsAll(group.status().nodes()))
+                                                        .containsAll(
+                                                                Quorum.withoutSeat(
+                                                                        group.status().nodes())))
                         .map(Plan::new)
                         .toList();
         while (plans.stream().filter(plan -> plan.moveReplica(load)).count() > 0) {
@@ -158,6 +193,9 @@ public final class GroupPlacements {
         }
 
         boolean moveReplica(Map<String, Integer> load) {
+            if (nodes.contains(Quorum.SEAT)) {
+                return false;
+            }
             String from =
                     Collections.max(
                             nodes, Comparator.comparingInt(node -> load.getOrDefault(node, 0)));

@@ -2,6 +2,7 @@ package io.mpreg.engine.consensus;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.consensus.GroupDirectory.KnownGroup;
 import io.mpreg.engine.consensus.GroupDirectory.Mark;
 import io.mpreg.engine.consensus.raft.RaftReplica;
@@ -99,6 +100,7 @@ public final class StoreHealing {
             ReplicaCondition condition = replica.condition();
             directory.mark(Mark.ABSTAINS, group, condition.abstains());
             directory.mark(Mark.ORPHANED, group, condition.orphaned());
+            replica.abandoned(isAbandoned(group) && directory.holders(group).size() == 1);
             caughtUp &= condition.caughtUp() || isAbandoned(group);
             if (condition.wedged() && canSpare(group)) {
                 LOG.log(
@@ -164,7 +166,11 @@ public final class StoreHealing {
         if (group == null || !List.of(cluster.self().node()).containsAll(directory.behind(group))) {
             return false;
         }
-        int members = group.status().members().size();
+        if (group.status().nodes().contains(Quorum.SEAT)) {
+            // The turn goes with the store, so the partner must have it first.
+            return cluster.witness().status().canSpare(cluster.self().node());
+        }
+        int members = group.status().nodes().size();
         // The one or two voters of a small cluster have everything in their copies of the registry
         // too.
         return members >= 3

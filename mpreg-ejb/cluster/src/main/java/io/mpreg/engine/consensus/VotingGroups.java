@@ -64,6 +64,7 @@ public final class VotingGroups implements AutoCloseable {
                         this::token,
                         List::of,
                         List::of,
+                        any -> false,
                         age,
                         directory::announce,
                         new LongAdder());

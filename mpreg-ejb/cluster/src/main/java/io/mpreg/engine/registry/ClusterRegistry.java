@@ -34,6 +34,7 @@ import io.mpreg.engine.registry.state.LevelRecord;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.NodeRecord;
 import io.mpreg.engine.registry.state.RegistryQuestions;
+import io.mpreg.engine.registry.state.SeatRecord;
 import io.mpreg.engine.registry.voter.Departures;
 import io.mpreg.engine.registry.voter.LeaderServices;
 import io.mpreg.engine.registry.voter.RegistryLeader;
@@ -119,7 +120,14 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
                 new RegistryMember(
                         step ->
                                 new RegistryContext(
-                                        cluster, platform, ulids, settings, copy, groups, step));
+                                        cluster,
+                                        platform,
+                                        ulids,
+                                        settings,
+                                        copy,
+                                        groups,
+                                        departures,
+                                        step));
         context = member.context();
         currency = member.currency();
         retirement = new Retirement(member);
@@ -127,7 +135,13 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
         cluster.standing(currency);
         storedLevel().ifPresent(cluster.releaseGate()::restore);
         copy.watch(LevelRecord.KIND, key -> storedLevel().ifPresent(cluster.releaseGate()::raise));
+        nameSeat();
+        copy.watch(SeatRecord.KIND, key -> nameSeat());
         answerAsLeader();
+    }
+
+    private void nameSeat() {
+        cluster.witness().seat(currency.quorum().seat());
     }
 
     private Optional<ReleaseLevel> storedLevel() {
@@ -389,7 +403,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
         return new RegistryStatus(
                 agreed.lineage().map(Lineage::label).orElse(""),
                 member.leader().map(Member::node),
-                agreed.voters(),
+                currency.quorum().names(),
                 agreed.index(),
                 current,
                 copy.provisional(),

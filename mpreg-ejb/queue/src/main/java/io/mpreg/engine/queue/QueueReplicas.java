@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.replica.ReplicaGroup;
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.consensus.spi.GroupStatus;
 import io.mpreg.engine.consensus.spi.LostGroup;
@@ -99,12 +100,27 @@ public final class QueueReplicas implements AutoCloseable {
         queues.ifPresent(all -> new LostGroups(all).recover(group));
     }
 
+    /**
+     * Returns whether either of a group's two nodes leaves its vote to the other in an orderly
+     * stop.
+     */
+    public boolean outlastsStop(String group) {
+        return queues.map(ReplicatedQueues::groups).stream()
+                .anyMatch(
+                        all ->
+                                all.hosted().stream()
+                                        .anyMatch(
+                                                one ->
+                                                        one.group().equals(group)
+                                                                && all.allowsProxy(one)));
+    }
+
     /** Returns the groups that have, or are to have, a replica on a node. */
     public List<String> groupsOn(String node) {
         return queues.stream()
                 .flatMap(all -> all.groups().directory().all().stream())
                 .map(GroupDirectory.KnownGroup::status)
-                .filter(group -> group.target().contains(node))
+                .filter(group -> Quorum.withoutSeat(group.target()).contains(node))
                 .map(GroupStatus::id)
                 .toList();
     }

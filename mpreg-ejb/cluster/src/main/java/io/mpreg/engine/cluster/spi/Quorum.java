@@ -43,7 +43,7 @@ public record Quorum(Set<String> voters, long seat, boolean outgrown, boolean ca
 
     /** Returns the number of replicas that a queue can have on a number of nodes. */
     public int places(int nodes) {
-        return isSeated() ? Math.max(3, nodes) : nodes;
+        return isSeated() && voters.size() > 1 ? Math.max(3, nodes) : nodes;
     }
 
     /** Returns whether a number of votes is more than half of all. */
@@ -57,8 +57,8 @@ public record Quorum(Set<String> voters, long seat, boolean outgrown, boolean ca
     }
 
     /**
-     * Returns whether some nodes are a majority of a group's members. The seat counts if it is named
-     * with the nodes, or if this node is one of them and casts.
+     * Returns whether some nodes are a majority of a group's members. The seat counts if it is
+     * named with the nodes, or if this node is one of them and casts.
      */
     public boolean isMajority(Collection<String> nodes, Collection<String> members) {
         boolean cast = casts && nodes.contains(self) && members.contains(self);

@@ -3,7 +3,6 @@ package io.mpreg.engine.cluster.spi;
 import java.util.Map;
 import java.util.Set;
 
-
 /**
  * This node's knowledge of its cluster. A view says who answers now; only the standing says whether
  * that is everybody.
@@ -47,6 +46,11 @@ public interface Standing extends Freshness {
     /** Returns the nodes that are away without an orderly stop. A listing names them as silent. */
     default Set<String> missing() {
         return away();
+    }
+
+    /** Returns the nodes without those that have stopped in order, and have long stayed away. */
+    default Set<String> expected() {
+        return nodes();
     }
 
     /** Returns whether a node is away after an orderly stop. */

@@ -74,6 +74,7 @@ final class ElectionGuard {
 
     private boolean hasHeardAll() {
         return node.remoteVotingMembers().stream()
+                .filter(RaftMember::isNode)
                 .allMatch(voter -> ends.containsKey(voter) || lost.contains(voter));
     }
 

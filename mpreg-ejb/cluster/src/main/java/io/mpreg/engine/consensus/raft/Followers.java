@@ -6,6 +6,7 @@ import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.RaftMessage;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.microraft.LibraryLeader;
 import io.mpreg.engine.consensus.microraft.LibraryNode;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * ReplicaLog#floor} for present. And it commits on half of an even number of voters, which a change
  * of members makes unsafe.
  *
- * <p><b>Threads.</b> Used by the replica's thread; any thread may ask for the lease, the lag and
- * the full node.
+ * <p><b>Threads.</b> Used by the replica's thread; any thread may ask for the lease, the lag, the
+ * full node and the need of the seat.
  */
 final class Followers {
     /** Shorter than the 2 s for which a follower refuses votes after a request. */
@@ -37,11 +39,14 @@ final class Followers {
 
     private static final long SILENT_MS = 2_500;
 
+    /** The time without a majority's answer after which the leader asks for the seat. */
+    private static final long SEAT_MS = LEASE_MS + 200;
+
     private final Cluster cluster;
     private final LibraryNode node;
     private final LibraryLeader leader;
     private final ReplicaLog log;
-    private long since;
+    private volatile long since;
 
     /** True while the leader is the only voter, and so its own majority. */
     private volatile boolean alone;
@@ -269,7 +274,7 @@ final class Followers {
         Map<String, Long> lacking = new HashMap<>();
         progress.forEach(
                 (member, one) -> {
-                    if (one.stored > 0) {
+                    if (one.stored > 0 && RaftMember.isNode(member)) {
                         lacking.put(
                                 RaftMember.nodeOf(member), Math.max(0, recentCommit - one.stored));
                     }
@@ -293,7 +298,7 @@ final class Followers {
 
     private void findFullNode() {
         fullNode =
-                votersWithSpace() + 1 > node.votingMemberCount() / 2
+                Quorum.isMajority(votersWithSpace() + 1, node.votingMemberCount())
                         ? Optional.empty()
                         : node.remoteVotingMembers().stream()
                                 .filter(member -> of(member).full && answers(member))
@@ -307,9 +312,49 @@ final class Followers {
                 .count();
     }
 
-    /** Returns whether the followers with space are a majority by themselves. */
+    /**
+     * Returns whether the followers with space are a majority, with the seat if one could take it.
+     */
     boolean canSpareLeader() {
-        return votersWithSpace() > node.votingMemberCount() / 2;
+        return isMajority(
+                0,
+                member ->
+                        RaftMember.of(member).isSeat()
+                                ? mayPassSeat()
+                                : RaftMember.isNode(member) && !of(member).full && answers(member));
+    }
+
+    private boolean mayPassSeat() {
+        return cluster.witness().status().canSpare(cluster.self().node());
+    }
+
+    /** Returns whether the other nodes confirm nothing, because they are silent or full. */
+    boolean needSeat() {
+        return now() - Math.max(since, confirmedAt) > SEAT_MS || fullNode.isPresent();
+    }
+
+    /**
+     * Returns whether the leader would keep its lease, and commit at once, if the seat fell silent.
+     */
+    boolean doWithoutSeat() {
+        return isMajority(
+                1,
+                member ->
+                        RaftMember.isNode(member)
+                                && isCurrent(member)
+                                && now() - of(member).stamp < LEASE_MS
+                                && !of(member).full);
+    }
+
+    private boolean isMajority(int own, Predicate<RaftEndpoint> counts) {
+        return Quorum.isMajority(
+                own + node.remoteVotingMembers().stream().filter(counts).count(),
+                node.votingMemberCount());
+    }
+
+    /** Returns whether a member has announced its stop, and still answers. */
+    boolean isStopping(RaftEndpoint member) {
+        return of(member).stopping && answers(member);
     }
 
     /**
@@ -373,6 +418,7 @@ final class Followers {
 
     boolean isAnyCatchingUp() {
         return node.remoteMembers().stream()
+                .filter(RaftMember::isNode)
                 .anyMatch(
                         member ->
                                 answers(member)
@@ -387,6 +433,7 @@ final class Followers {
     Stream<RaftEndpoint> successors() {
         List<RaftEndpoint> able =
                 node.remoteVotingMembers().stream()
+                        .filter(RaftMember::isNode)
                         .filter(member -> isCurrent(member) && !of(member).stopping)
                         .toList();
         boolean choosy = able.stream().anyMatch(this::isSound);
@@ -400,7 +447,12 @@ final class Followers {
     }
 
     private Progress of(RaftEndpoint member) {
-        return progress.computeIfAbsent(member, key -> new Progress(now(), process(key)));
+        // A node gets time for its first answer, but the seat is usually silent.
+        return progress.computeIfAbsent(
+                member,
+                key ->
+                        new Progress(
+                                now() - (RaftMember.isNode(key) ? 0 : SILENT_MS), process(key)));
     }
 
     private Optional<Member> process(RaftEndpoint member) {

@@ -42,7 +42,7 @@ final class GapRepair {
             return;
         }
         List<Range> gaps = files.gaps();
-        List<String> others = node.remoteMembers().stream().map(RaftMember::nodeOf).toList();
+        List<String> others = RaftMember.nodes(node.remoteMembers());
         boolean leads = node.role() == RaftRole.LEADER;
         if (leads && ledTerm != node.term()) {
             ledTerm = node.term();

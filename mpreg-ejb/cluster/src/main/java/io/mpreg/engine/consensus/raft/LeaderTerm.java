@@ -312,6 +312,7 @@ final class LeaderTerm implements Leadership {
         return Stream.concat(
                         Stream.of(node.api().getLocalEndpoint()),
                         node.api().getCommittedMembers().getVotingMembers().stream())
+                .filter(RaftMember::isNode)
                 .map(RaftMember::nodeOf)
                 .distinct()
                 .toList();

@@ -7,6 +7,7 @@ import io.microraft.Ordered;
 import io.microraft.RaftEndpoint;
 import io.microraft.report.RaftGroupMembers;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
@@ -54,14 +55,36 @@ record MemberChanges(
         change(learner, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER, "has caught up");
     }
 
-    /** Removes a member, if a number of voters remain and most of them are current. */
+    /** Adds the seat or a proxy, which has no log to fill. */
+    void addThird(ReplicaId voter) {
+        if (areNodesCurrent()) {
+            change(
+                    new RaftMember(voter),
+                    MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER,
+                    "is the third voter");
+        }
+    }
+
+    /** Returns whether other nodes vote, and all of them are current. */
+    boolean areNodesCurrent() {
+        List<RaftEndpoint> others =
+                node.remoteVotingMembers().stream().filter(RaftMember::isNode).toList();
+        return !others.isEmpty() && others.stream().allMatch(followers::isCurrent);
+    }
+
+    /**
+     * Removes a member, if a number of voters remain and most of them are current. The seat goes
+     * only if all are, because a group without it gives no marks.
+     */
     void remove(RaftEndpoint member, int remaining, String reason) {
         List<RaftEndpoint> rest =
                 node.api().getCommittedMembers().getVotingMembers().stream()
                         .filter(voter -> !voter.equals(member))
                         .toList();
         if (rest.size() >= remaining
-                && rest.stream().filter(followers::isCurrent).count() > rest.size() / 2) {
+                && Quorum.isMajority(
+                        rest.stream().filter(followers::isCurrent).count(), rest.size())
+                && (RaftMember.isNode(member) || areNodesCurrent())) {
             change(member, MembershipChangeMode.REMOVE_MEMBER, "is removed, because " + reason);
         }
     }

@@ -21,10 +21,12 @@ import java.util.concurrent.CompletableFuture;
  *
  * <pre>
  * the first condition that holds               step
+ * the seat or a proxy is obsolete              remove it
  * a member's node has lost it                  remove it
  * the learner is not wanted                    remove it
  * there are too many voters                    remove an unwanted one; hand over if it leads
  * the learner is current                       remove an unwanted, silent voter, or promote
+ * the seat or a proxy is wanted                remove an unwanted voter, or add it
  * a wanted node has no replica                 add a learner there
  * a placement is reached                       hand over to its leader, or end it
  * </pre>
@@ -56,19 +58,27 @@ final class MembershipRules {
         Collection<RaftEndpoint> members = node.api().getCommittedMembers().getMembers();
         Collection<RaftEndpoint> voters = node.api().getCommittedMembers().getVotingMembers();
         boolean placed = !placement.nodes().isEmpty();
-        if (!placed
+        PairRules pair = new PairRules(changes, host.cluster().standing().quorum(), members);
+        Optional<RaftEndpoint> obsolete = pair.obsolete();
+        if (obsolete.isPresent()) {
+            remove(obsolete.get(), "the nodes vote without it");
+            return List.of();
+        }
+        List<String> chosen = placed ? placement.nodes() : pair.wanted();
+        if (chosen.isEmpty()
                 && members.size() == identity.size()
                 && voters.size() == identity.size()
                 && members.stream().allMatch(followers::answers)) {
             return List.of();
         }
-        List<String> wanted = placed ? placement.nodes() : wanted(members, voters);
+        List<String> wanted = chosen.isEmpty() ? wanted(members, voters) : chosen;
         Optional<RaftEndpoint> lost = members.stream().filter(followers::isLost).findFirst();
         Optional<RaftEndpoint> learner =
                 members.stream().filter(member -> !voters.contains(member)).findFirst();
         Optional<RaftEndpoint> unwanted =
                 voters.stream()
                         .filter(voter -> !wanted.contains(nodeOf(voter)))
+                        .filter(voter -> RaftMember.isNode(voter) || changes.areNodesCurrent())
                         .max(Comparator.comparingLong(followers::silence));
         Optional<String> vacant =
                 wanted.stream()
@@ -77,6 +87,7 @@ final class MembershipRules {
                                         members.stream()
                                                 .noneMatch(member -> nodeOf(member).equals(name)))
                         .findFirst();
+        boolean lacksThird = learner.isEmpty() && vacant.equals(Optional.of(pair.third().node()));
         if (lost.isPresent()) {
             remove(lost.get(), "its node has lost the data");
         } else if (learner.isPresent()
@@ -94,11 +105,11 @@ final class MembershipRules {
                     identity.group(),
                     wanted);
             place(Placement.NONE);
-        } else if (voters.size() > identity.size()) {
-            if (unwanted.orElseThrow().equals(node.api().getLocalEndpoint())) {
+        } else if (voters.size() + (lacksThird ? 1 : 0) > identity.size()) {
+            if (unwanted.equals(Optional.of(node.api().getLocalEndpoint()))) {
                 return wanted;
             }
-            remove(unwanted.get(), "it has been replaced");
+            unwanted.ifPresent(voter -> remove(voter, "it has been replaced"));
         } else if (learner.isPresent()) {
             if (followers.isCurrent(learner.get())) {
                 unwanted.filter(
@@ -109,6 +120,8 @@ final class MembershipRules {
                                 voter -> remove(voter, "it is silent and has been replaced"),
                                 () -> changes.promote(learner.get()));
             }
+        } else if (lacksThird) {
+            changes.addThird(pair.third());
         } else if (vacant.isPresent()) {
             changes.add(vacant.get());
         } else if (placed) {
@@ -141,6 +154,9 @@ final class MembershipRules {
     }
 
     private boolean isGone(RaftEndpoint member) {
+        if (!RaftMember.isNode(member)) {
+            return host.cluster().standing().quorum().outgrown();
+        }
         long limit =
                 node.isVotingMember(member)
                         ? host.replaceAfter().toMillis()

@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,7 @@ final class RaftLinks implements Transport {
     private final RaftClock clock;
     private final RunFailure failure;
     private final Supplier<LibraryNode> node;
+    private final BiConsumer<ReplicaId, RaftMessage> seat;
     private final long campaignsFrom;
     private final Map<String, Long> lastSent = new HashMap<>();
     private final MemberOutboxes waiting;
@@ -68,7 +70,9 @@ final class RaftLinks implements Transport {
             RaftClock clock,
             RunFailure failure,
             Supplier<LibraryNode> node,
+            BiConsumer<ReplicaId, RaftMessage> seat,
             long campaignsFrom) {
+        this.seat = seat;
         this.host = host;
         this.log = log;
         this.files = files;
@@ -166,8 +170,15 @@ final class RaftLinks implements Transport {
 
     private void send(ReplicaId to, RaftMessage message) {
         long now = clock.millis();
-        Member member =
-                isWithheld(to, message, now) ? null : host.cluster().member(to.node()).orElse(null);
+        if (isWithheld(to, message, now)) {
+            return;
+        }
+        if (to.isSeat() || to.isProxy()) {
+            lastSent.put(to.node(), now);
+            seat.accept(to, message);
+            return;
+        }
+        Member member = host.cluster().member(to.node()).orElse(null);
         if (member == null) {
             return;
         }

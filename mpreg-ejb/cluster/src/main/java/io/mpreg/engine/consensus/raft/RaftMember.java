@@ -20,6 +20,15 @@ record RaftMember(ReplicaId id) implements RaftEndpoint {
         return of(endpoint).node();
     }
 
+    /** Returns whether a member has a process and a log, unlike the seat and a proxy. */
+    static boolean isNode(RaftEndpoint endpoint) {
+        return !of(endpoint).isSeat() && !of(endpoint).isProxy();
+    }
+
+    static List<String> nodes(Collection<RaftEndpoint> endpoints) {
+        return endpoints.stream().filter(RaftMember::isNode).map(RaftMember::nodeOf).toList();
+    }
+
     static List<ReplicaId> ids(Collection<RaftEndpoint> endpoints) {
         return endpoints.stream().map(RaftMember::of).toList();
     }

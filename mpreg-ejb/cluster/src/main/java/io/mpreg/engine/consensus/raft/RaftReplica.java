@@ -39,6 +39,7 @@ public final class RaftReplica {
     private final ReplicaLog log;
     private final ReplicatedMachine machine;
     private final ReplicaThread thread;
+    private final ReplicaVote vote;
     private final ReplicaInbox inbox = new ReplicaInbox();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private volatile @Nullable RaftRun run;
@@ -46,12 +47,14 @@ public final class RaftReplica {
     private int failures;
     private long startedAt;
     private boolean leaving;
+    private Runnable leaveVote = () -> {};
 
     public RaftReplica(ReplicaHost host, ReplicaLog log, ReplicatedMachine machine) {
         this.host = host;
         this.log = log;
         this.machine = machine;
         this.thread = new ReplicaThread(host.platform(), host.cluster().allowsThreads());
+        this.vote = new ReplicaVote(host.cluster(), log.identity().size());
         LibraryLog.quieten();
     }
 
@@ -67,6 +70,7 @@ public final class RaftReplica {
         thread.executeHere(
                 () -> {
                     register.run();
+                    leaveVote = host.cluster().witness().join(identity().group(), vote);
                     restart();
                 });
     }
@@ -74,7 +78,7 @@ public final class RaftReplica {
     private void restart() {
         startedAt = host.platform().clock().nanos();
         try {
-            run = new RaftRun(host, log, machine, thread, this::failed);
+            run = new RaftRun(host, log, machine, vote, thread, this::failed);
             if (leaving) {
                 var unused = run.leave();
             }
@@ -127,6 +131,13 @@ public final class RaftReplica {
                         run.unknown(member);
                     }
                 });
+    }
+
+    /**
+     * Sets whether the group is of no use, and has no other replica. It then holds up no failover.
+     */
+    public void abandoned(boolean now) {
+        vote.abandoned(now);
     }
 
     public ReplicaCondition condition() {
@@ -268,6 +279,7 @@ public final class RaftReplica {
         thread.execute(
                 () -> {
                     thread.stop();
+                    leaveVote.run();
                     try {
                         if (run != null) {
                             run.stop();

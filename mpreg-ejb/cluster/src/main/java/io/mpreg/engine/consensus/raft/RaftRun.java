@@ -5,6 +5,7 @@ import io.microraft.RaftNode;
 import io.microraft.RaftNodeStatus;
 import io.microraft.RaftRole;
 import io.microraft.executor.RaftNodeExecutor;
+import io.microraft.model.message.RaftMessage;
 import io.microraft.report.RaftGroupMembers;
 import io.microraft.statemachine.StateMachine;
 import io.mpreg.engine.consensus.log.EntryHandle;
@@ -69,6 +70,8 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     private final SnapshotFetch fetch;
     private final GapRepair repair;
     private final ElectionGuard guard;
+    private final Seat seat;
+    private final ReplicaVote vote;
     private volatile ReplicaCondition condition = ReplicaCondition.STARTING;
     private final SnapshotSchedule snapshots;
     private @Nullable LeaderTerm leading;
@@ -82,8 +85,10 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
             ReplicaHost host,
             ReplicaLog log,
             ReplicatedMachine machine,
+            ReplicaVote vote,
             Executor thread,
             Consumer<Throwable> onFailure) {
+        this.vote = vote;
         this.host = host;
         this.log = log;
         this.machine = machine;
@@ -112,6 +117,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                         clock,
                         failure,
                         this::node,
+                        this::askSeat,
                         firstLeader ? 0 : clock.millis() + LEADER_TIMEOUT_MS);
         node =
                 new LibraryNode(
@@ -130,6 +136,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         FileFetch blocks = new FileFetch(host.cluster(), identity.group(), node, machine.files());
         fetch = new SnapshotFetch(host, log, node, links, machine.files(), blocks);
         guard = new ElectionGuard(node, host.age());
+        seat = new Seat(host, node);
         repair = new GapRepair(node, machine.files(), blocks);
         snapshots = new SnapshotSchedule(log, machine);
     }
@@ -148,6 +155,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                     log.entries().stream()
                             .filter(entry -> entry.index() > node.lastApplied())
                             .forEach(storage::preview);
+                    vote.started(node);
                     tick();
                 });
     }
@@ -155,11 +163,23 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     void receive(RaftFrame frame) {
         step(
                 () -> {
-                    if (guard.admits(frame)
-                            && (leading == null || !leading.followers.intercept(frame))) {
-                        fetch.deliver(frame);
+                    if (guard.admits(frame)) {
+                        deliver(frame);
                     }
                 });
+    }
+
+    private void deliver(RaftFrame frame) {
+        if (leading == null || !leading.followers.intercept(frame)) {
+            fetch.deliver(frame);
+        }
+    }
+
+    /* MicroRaft is in the middle of sending, so the answer is a task of its own. */
+    private void askSeat(ReplicaId voter, RaftMessage request) {
+        if (seat.answers(voter, request)) {
+            submit(() -> Optional.ofNullable(seat.answer(voter, request)).ifPresent(this::deliver));
+        }
     }
 
     /** Returns the condition at the last tick, on any thread. */
@@ -203,6 +223,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
 
     void stop() {
         stopped = true;
+        vote.stopped();
         book(0);
         changed();
     }
@@ -231,6 +252,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         if (node.api().getStatus() == RaftNodeStatus.TERMINATED) {
             throw new IllegalStateException("MicroRaft has stopped");
         }
+        vote.follow(node, links.followers);
         snapshots.run(node, leading == null ? null : leading.followers);
     }
 
@@ -256,6 +278,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         }
         lastIndexAtTick = lastIndex;
         book(log.heapBytes());
+        vote.review(node);
         condition =
                 new ReplicaCondition(
                         lastIndex,
@@ -278,6 +301,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
 
     /** Follows a change of MicroRaft's role, members or snapshot. */
     private void changed() {
+        vote.review(node);
         boolean leads =
                 !stopped
                         && node.role() == RaftRole.LEADER
@@ -313,6 +337,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                 term == null
                         ? List.of()
                         : members.getMembers().stream()
+                                .filter(RaftMember::isNode)
                                 .filter(
                                         member ->
                                                 !term.followers.isCurrent(member)

@@ -2,6 +2,7 @@ package io.mpreg.engine.consensus.raft;
 
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.consensus.spi.GroupStatus;
+import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.time.Platform;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -18,6 +20,7 @@ import java.util.function.Supplier;
  * @param tokens gives positive random numbers
  * @param nodesByLoad gives the nodes that have space for a replica, the one with the fewest first
  * @param newcomers gives those of them that have just joined with an empty disk
+ * @param allowsProxy tells whether a group may go on with one node while the other is stopped
  * @param announcements receives each change of a replica's status
  * @param dropped counts the frames that met a full lane or inbox
  */
@@ -30,6 +33,7 @@ public record ReplicaHost(
         LongSupplier tokens,
         Supplier<List<String>> nodesByLoad,
         Supplier<List<String>> newcomers,
+        Predicate<ReplicaIdentity> allowsProxy,
         StoreAge age,
         Consumer<GroupStatus> announcements,
         LongAdder dropped) {}

@@ -2,6 +2,7 @@ package io.mpreg.engine.consensus.raft;
 
 import io.microraft.RaftEndpoint;
 import io.mpreg.engine.consensus.spi.ElasticMachine;
+import io.mpreg.engine.consensus.spi.ReplicaId;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.function.Predicate;
  * a wanted member of the view has no replica   add a learner there
  * this node is not to lead                     hand over
  * a voter is not wanted                        remove it, the most silent first
+ * the wanted seat is no member                 add it
  * </pre>
  */
 final class VoterRules {
@@ -53,8 +55,11 @@ final class VoterRules {
         if (plan == null) {
             return List.of();
         }
+        ReplicaId seat = ReplicaId.seat(plan.seat());
         Predicate<RaftEndpoint> wanted =
-                member -> plan.voters().contains(RaftMember.nodeOf(member));
+                member ->
+                        plan.voters().contains(RaftMember.nodeOf(member))
+                                || RaftMember.of(member).equals(seat);
         Optional<RaftEndpoint> lost = members.stream().filter(followers::isLost).findFirst();
         Optional<RaftEndpoint> learner =
                 members.stream().filter(member -> !voters.contains(member)).findFirst();
@@ -70,6 +75,7 @@ final class VoterRules {
         Optional<RaftEndpoint> unwanted =
                 voters.stream()
                         .filter(wanted.negate())
+                        .filter(voter -> RaftMember.isNode(voter) || changes.areNodesCurrent())
                         .max(Comparator.comparingLong(followers::silence));
         if (lost.isPresent()) {
             changes.remove(lost.get(), 1, "its node has lost the data");
@@ -86,6 +92,8 @@ final class VoterRules {
             return plan.leaders();
         } else if (unwanted.isPresent()) {
             changes.remove(unwanted.get(), 1, "the cluster has changed");
+        } else if (plan.seat() != 0 && !voters.contains(new RaftMember(seat))) {
+            changes.addThird(seat);
         } else {
             settled = true;
         }

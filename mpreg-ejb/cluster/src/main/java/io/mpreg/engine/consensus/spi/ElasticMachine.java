@@ -9,7 +9,7 @@ public interface ElasticMachine extends ReplicatedMachine {
      * Returns the voters that the group should have; empty while they must not change. It is called
      * in each tick of the leader, and after {@link Leadership#review}.
      *
-     * @param voters the nodes of the committed voters
+     * @param voters the nodes of the committed voters, and the seat
      */
     Optional<VoterPlan> plan(List<String> voters);
 
@@ -18,6 +18,7 @@ public interface ElasticMachine extends ReplicatedMachine {
      *
      * @param voters the nodes that are to vote
      * @param leaders those of them that may lead
+     * @param seat the token of the seat that is to vote too; 0 for none
      */
-    record VoterPlan(List<String> voters, List<String> leaders) {}
+    record VoterPlan(List<String> voters, List<String> leaders, long seat) {}
 }

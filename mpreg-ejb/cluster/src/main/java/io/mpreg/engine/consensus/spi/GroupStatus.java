@@ -1,5 +1,6 @@
 package io.mpreg.engine.consensus.spi;
 
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -20,9 +21,13 @@ public record GroupStatus(
         List<ReplicaId> members,
         List<String> behind,
         Placement moving) {
-    /** Returns the nodes of the members, sorted. */
+    /** Returns the nodes of the members, sorted, and then the seat. */
     public List<String> nodes() {
-        return members.stream().map(ReplicaId::node).sorted().toList();
+        return members.stream()
+                .filter(member -> !member.isProxy())
+                .sorted(Comparator.comparing(ReplicaId::isSeat).thenComparing(ReplicaId::node))
+                .map(ReplicaId::node)
+                .toList();
     }
 
     /** Returns the nodes that the group has after its move, if it makes one. */

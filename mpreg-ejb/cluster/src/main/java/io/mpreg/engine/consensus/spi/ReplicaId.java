@@ -1,5 +1,6 @@
 package io.mpreg.engine.consensus.spi;
 
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 
@@ -10,6 +11,29 @@ import io.mpreg.wire.bin.BinaryWriter;
  *     cannot pass for the replica that it has lost
  */
 public record ReplicaId(String node, long token) {
+    private static final String PROXY = "(proxy)";
+
+    /** Returns the seat of a pair. */
+    public static ReplicaId seat(long token) {
+        return new ReplicaId(Quorum.SEAT, token);
+    }
+
+    /**
+     * Returns this replica's second vote, which it has while the other node of a pair without a
+     * seat is stopped.
+     */
+    public ReplicaId proxy() {
+        return new ReplicaId(PROXY, token);
+    }
+
+    public boolean isSeat() {
+        return node.equals(Quorum.SEAT);
+    }
+
+    public boolean isProxy() {
+        return node.equals(PROXY);
+    }
+
     public void write(BinaryWriter out) {
         out.text(node).number(token);
     }

@@ -5,6 +5,7 @@ import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Definitions;
 import io.mpreg.engine.registry.state.Delta;
 import io.mpreg.engine.registry.state.NodeRecord;
+import io.mpreg.engine.registry.state.SeatRecord;
 import io.mpreg.engine.registry.state.Tombstones;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -94,7 +95,9 @@ final class LocalContent {
             present.entries()
                     .forEach(
                             (key, one) -> {
-                                if (one.isPresent() && !key.kind().equals(NodeRecord.KIND)) {
+                                if (one.isPresent()
+                                        && !key.kind().equals(NodeRecord.KIND)
+                                        && !key.equals(SeatRecord.KEY)) {
                                     result.provisional.put(key, Provisional.of(0, one.get()));
                                 }
                             });

@@ -2,6 +2,7 @@ package io.mpreg.engine.registry.member;
 
 import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.registry.spi.Definition;
@@ -11,8 +12,10 @@ import io.mpreg.engine.registry.state.Delta;
 import io.mpreg.engine.registry.state.LevelRecord;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.NodeRecord;
+import io.mpreg.engine.registry.state.SeatRecord;
 import io.mpreg.engine.registry.voter.RegistryMachine;
 import java.lang.System.Logger;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -31,7 +34,8 @@ import java.util.concurrent.CompletableFuture;
  * </pre>
  *
  * <p>Anything else is for an operator to decide, because any absent node may have become a voter,
- * and may be serving.
+ * and may be serving. So is the recovery of a pair with a seat, whose lost log may have had changes
+ * that one node has confirmed alone.
  *
  * <p><b>Threads.</b> Used by the loop.
  */
@@ -86,17 +90,17 @@ final class Founding {
 
     /** Returns whether most voters of this node's registry are members and have their logs. */
     boolean hasMajority() {
-        List<String> voters = context.copy.agreed().voters();
         GroupDirectory directory = context.groups.directory();
-        return context
-                        .lineage()
-                        .map(Lineage::group)
-                        .filter(group -> !directory.isOrphaned(group))
-                        .stream()
-                        .flatMap(group -> directory.holders(group).stream())
-                        .filter(member -> voters.contains(member.node()))
-                        .count()
-                > voters.size() / 2;
+        List<String> present = new ArrayList<>();
+        context.lineage()
+                .map(Lineage::group)
+                .filter(group -> !directory.isOrphaned(group))
+                .ifPresent(
+                        group -> directory.holders(group).forEach(one -> present.add(one.node())));
+        if (present.stream().anyMatch(directory::canTakeOver)) {
+            present.add(Quorum.SEAT);
+        }
+        return context.cluster.standing().quorum().isMajority(present);
     }
 
     /**
@@ -148,6 +152,7 @@ final class Founding {
         } else if (neighbours.bestCopy().equals(Optional.of(context.cluster.self()))
                 && context.now() - leaderlessSince >= SETTLE_MS
                 && context.cluster.standing().away().isEmpty()
+                && !context.isSeated()
                 && !hasMajority()) {
             recover();
         }
@@ -233,6 +238,10 @@ final class Founding {
         Delta present = from.whole();
         long index = present.index() + 1;
         Map<DefinitionKey, Optional<Definition>> entries = new LinkedHashMap<>(present.entries());
+        // The last holder of the seat may return, and must then decide nothing.
+        if (entries.remove(SeatRecord.KEY) != null) {
+            context.cluster.witness().revokeSeat();
+        }
         // The former leases are not this registry's to keep, but the first changes wait until timed
         // ones have run out.
         for (Map.Entry<String, NodeRecord> one : from.nodes().entrySet()) {

@@ -5,12 +5,14 @@ import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.spi.Belonging;
 import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.cluster.spi.WithoutMajority;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.NodeRecord;
 import io.mpreg.engine.registry.state.Renewal;
+import io.mpreg.engine.registry.state.SeatRecord;
 import io.mpreg.engine.time.Deadlines;
 import java.lang.System.Logger;
 import java.util.Collection;
@@ -191,6 +193,23 @@ public final class FreshnessCheck implements Standing {
         return new TreeSet<>(context.copy.agreed().voters());
     }
 
+    /* Without a lease the copy may name voters that the others have replaced since. */
+    @Override
+    public Quorum quorum() {
+        SeatRecord seat = SeatRecord.of(context.copy.agreed());
+        boolean casts =
+                context.cluster.witness().casts(seat.token())
+                        && context.now() < follower.leaseEnd();
+        return new Quorum(voters(), seat.token(), seat.outgrown(), casts, context.self());
+    }
+
+    @Override
+    public Set<String> expected() {
+        Set<String> nodes = nodes();
+        nodes.removeIf(node -> hasStopped(node) && !context.departures.isRecent(node));
+        return nodes;
+    }
+
     @Override
     public Set<String> away() {
         Set<String> nodes = new TreeSet<>(context.copy.agreed().nodes().keySet());
@@ -239,6 +258,7 @@ public final class FreshnessCheck implements Standing {
         }
         alone =
                 follower.chosen().isEmpty()
+                        && !context.isSeated()
                         && servesWithoutMajority(found.isEmpty())
                         && (found.isEmpty()
                                 ? unlimited && !awayVoters().isEmpty()
@@ -314,9 +334,10 @@ public final class FreshnessCheck implements Standing {
         if (!away.isEmpty()) {
             return "the registry has no leader, and waits for its voters "
                     + away
-                    + ". Start them; if they are gone for good, run 'mpreg cluster recover'. With "
-                    + KEY
-                    + "=serve a node goes on without them";
+                    + ". Start them; if they are gone for good, run 'mpreg cluster recover'. "
+                    + (context.isSeated()
+                            ? whyNoTakeover()
+                            : "With " + KEY + "=serve a node goes on without them");
         }
         Optional<Member> informed =
                 neighbours.bestCopy().filter(any -> context.lineage().isEmpty());
@@ -326,6 +347,10 @@ public final class FreshnessCheck implements Standing {
                     + "' misses; if they are gone for good, run 'mpreg cluster recover'";
         }
         if (!neighbours.lineages().isEmpty()) {
+            if (context.isSeated() && !founding.hasMajority()) {
+                return "a node of the pair has lost its registry; if the other does not take over, run 'mpreg cluster recover'. "
+                        + whyNoTakeover();
+            }
             return founding.hasMajority() || away().isEmpty()
                     ? "it waits until the registry has a leader"
                     : "most voters have lost their registry, and the nodes "
@@ -341,6 +366,19 @@ public final class FreshnessCheck implements Standing {
                 + "; 'mpreg cluster recover' founds a registry without them, and with "
                 + KEY
                 + "=serve a node goes on without one";
+    }
+
+    private String whyNoTakeover() {
+        return context.cluster
+                .witness()
+                .status()
+                .of(context.self())
+                .map(
+                        own ->
+                                own.canTakeOver()
+                                        ? "This node is taking over"
+                                        : "It cannot take over: " + own.reason())
+                .orElse("Without mpreg.cluster.witness this node cannot take over");
     }
 
     private List<String> awayVoters() {

@@ -151,6 +151,7 @@ final class LeaderFollower {
         if (!to.member.equals(context.cluster.self())
                 && context.lineage().equals(Optional.of(to.lineage))
                 && context.copy.agreed().voters().equals(List.of(context.self()))
+                && !context.isSeated()
                 && !synced
                 && context.groups.hosted().contains(to.lineage.group())) {
             leaveOutdated();

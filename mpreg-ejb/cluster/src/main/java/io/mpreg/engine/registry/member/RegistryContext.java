@@ -10,6 +10,8 @@ import io.mpreg.engine.registry.local.LocalRegistry;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.RegistrySettings;
 import io.mpreg.engine.registry.state.Lineage;
+import io.mpreg.engine.registry.state.SeatRecord;
+import io.mpreg.engine.registry.voter.Departures;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.SerialLoop;
@@ -28,6 +30,7 @@ public final class RegistryContext {
     public final RegistrySettings settings;
     public final LocalRegistry copy;
     public final VotingGroups groups;
+    final Departures departures;
     private final Platform platform;
     private final UlidSource ulids;
 
@@ -44,7 +47,9 @@ public final class RegistryContext {
             RegistrySettings settings,
             LocalRegistry copy,
             VotingGroups groups,
+            Departures departures,
             Runnable step) {
+        this.departures = departures;
         this.cluster = cluster;
         this.platform = platform;
         this.ulids = ulids;
@@ -88,6 +93,11 @@ public final class RegistryContext {
     /** Returns whether a group holds the voters of the copy's lineage. */
     boolean isOwnGroup(String group) {
         return lineage().map(Lineage::group).equals(Optional.of(group));
+    }
+
+    /** Returns whether the copy has a seat. */
+    boolean isSeated() {
+        return SeatRecord.of(copy.agreed()).token() != 0;
     }
 
     String self() {

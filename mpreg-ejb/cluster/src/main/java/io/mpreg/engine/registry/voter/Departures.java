@@ -26,12 +26,34 @@ public final class Departures {
     private final Map<String, Long> times =
             Collections.synchronizedMap(RecentMap.lastAdded(REMEMBERED));
 
+    /** The time at which the view last grew to three members. */
+    private volatile long thirdCameAt;
+
+    private volatile boolean three;
+
     public Departures(Cluster cluster, Clock clock) {
         this.cluster = cluster;
         this.clock = clock;
         this.started = clock.nanos();
         cluster.onJoined(member -> times.put(member.node(), Long.MAX_VALUE));
         cluster.onLost(member -> times.put(member.node(), clock.nanos()));
+        cluster.onJoined(member -> count());
+        cluster.onLost(member -> count());
+    }
+
+    private void count() {
+        if (!three) {
+            thirdCameAt = clock.nanos();
+        }
+        three = cluster.members().size() >= 3;
+    }
+
+    /**
+     * Returns whether there have been three members for longer than a rolling update keeps an extra
+     * one.
+     */
+    boolean hasThirdStayed() {
+        return three && TimeUnit.NANOSECONDS.toMillis(clock.nanos() - thirdCameAt) >= RECENT_MS;
     }
 
     /** Returns the milliseconds for which a node has certainly been no member. */

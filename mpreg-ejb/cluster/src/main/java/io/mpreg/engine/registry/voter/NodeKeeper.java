@@ -2,6 +2,7 @@ package io.mpreg.engine.registry.voter;
 
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.registry.spi.Definition;
@@ -11,6 +12,7 @@ import io.mpreg.engine.registry.state.Definitions;
 import io.mpreg.engine.registry.state.LevelRecord;
 import io.mpreg.engine.registry.state.NodeRecord;
 import io.mpreg.engine.registry.state.Proposal;
+import io.mpreg.engine.registry.state.SeatRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,6 +46,9 @@ final class NodeKeeper {
     private final Departures departures;
     private List<String> voters;
 
+    /** Whether a seat is among the committed voters; assumed until they are known. */
+    private boolean seated = true;
+
     NodeKeeper(
             Cluster cluster,
             Definitions state,
@@ -60,14 +65,15 @@ final class NodeKeeper {
     }
 
     void voters(List<String> committed) {
-        voters = committed;
+        voters = Quorum.withoutSeat(committed);
+        seated = committed.contains(Quorum.SEAT);
     }
 
     /**
      * Returns the voters that the registry should have; empty until the unlimited leases fit them.
      */
     Optional<ElasticMachine.VoterPlan> plan() {
-        ElasticMachine.VoterPlan plan = choose();
+        ElasticMachine.VoterPlan plan = choose().plan();
         boolean fits =
                 state.nodes().containsKey(cluster.self().node())
                         && state.nodes().entrySet().stream()
@@ -84,13 +90,14 @@ final class NodeKeeper {
                 && plan().filter(
                                 plan ->
                                         Set.copyOf(plan.voters()).equals(Set.copyOf(voters))
+                                                && seated == (plan.seat() != 0)
                                                 && plan.leaders().contains(cluster.self().node())
                                                 && state.voters().size() == voters.size()
                                                 && state.voters().containsAll(voters))
                         .isPresent();
     }
 
-    private ElasticMachine.VoterPlan choose() {
+    private SeatChoice choose() {
         List<String> running = new ArrayList<>();
         Set<String> stopping = new HashSet<>();
 
@@ -113,13 +120,17 @@ final class NodeKeeper {
                                                 && state.node(voter).stopping()
                                                 && departures.isRecent(voter))
                         .count();
-        return new VoterChoice(voters, running, stopping, state.nodes().keySet(), shutDown > 1)
-                .plan();
+        return new SeatChoice(
+                cluster,
+                departures,
+                SeatRecord.of(state),
+                new VoterChoice(voters, running, stopping, state.nodes().keySet(), shutDown > 1));
     }
 
     /* One or two voters stay current without a leader, since no change can do without them. */
     private boolean isUnlimited(String node, ElasticMachine.VoterPlan plan) {
         return plan.voters().size() <= 2
+                && plan.seat() == 0
                 && plan.voters().contains(node)
                 && voters.contains(node)
                 && (cluster.member(node).isPresent()
@@ -129,7 +140,8 @@ final class NodeKeeper {
     /** Returns the changes of the nodes' records that are due. */
     Proposal due(long now) {
         leases.tidy(state.nodes(), cluster.members()::contains, now);
-        ElasticMachine.VoterPlan plan = choose();
+        SeatChoice choice = choose();
+        ElasticMachine.VoterPlan plan = choice.plan();
         List<String> expired = expired();
         Map<DefinitionKey, Definition> writes = new LinkedHashMap<>();
         Stream.concat(
@@ -155,6 +167,10 @@ final class NodeKeeper {
                         });
         if (writes.isEmpty()) {
             raisedLevel().ifPresent(level -> writes.put(LevelRecord.KEY, level));
+        }
+        SeatRecord seat = choice.next(seated, ids);
+        if (!seat.equals(choice.present())) {
+            writes.put(SeatRecord.KEY, seat.replacing(state));
         }
         return new Proposal(expired.stream().map(node -> definition(node).id()).toList(), writes);
     }

@@ -27,20 +27,9 @@ record VoterChoice(
         boolean shutdown) {
     ElasticMachine.VoterPlan plan() {
         if (running.isEmpty()) {
-            return new ElasticMachine.VoterPlan(voters, voters);
+            return new ElasticMachine.VoterPlan(voters, voters, 0);
         }
-        List<String> candidates =
-                Stream.of(
-                                voters.stream().filter(running::contains),
-                                running.stream(),
-                                voters.stream()
-                                        .filter(
-                                                voter ->
-                                                        stopping.contains(voter)
-                                                                || expected.contains(voter)))
-                        .flatMap(nodes -> nodes)
-                        .distinct()
-                        .toList();
+        List<String> candidates = candidates();
         int seats =
                 Math.max(seats(running.size()), seats(Math.min(candidates.size(), voters.size())));
         if (running.size() <= seats / 2 && voters.stream().anyMatch(stopping::contains)) {
@@ -48,7 +37,31 @@ record VoterChoice(
         }
         List<String> wanted = candidates.subList(0, seats);
         return new ElasticMachine.VoterPlan(
-                wanted, wanted.stream().filter(running::contains).toList());
+                wanted, wanted.stream().filter(running::contains).toList(), 0);
+    }
+
+    /** Returns the plan of a pair with a seat, in which a node that stops keeps its vote. */
+    ElasticMachine.VoterPlan planWith(long seat) {
+        if (running.isEmpty()) {
+            return new ElasticMachine.VoterPlan(voters, voters, seat);
+        }
+        List<String> pair = candidates().stream().limit(2).toList();
+        return new ElasticMachine.VoterPlan(
+                pair, pair.stream().filter(running::contains).toList(), seat);
+    }
+
+    private List<String> candidates() {
+        return Stream.of(
+                        voters.stream().filter(running::contains),
+                        running.stream(),
+                        voters.stream()
+                                .filter(
+                                        voter ->
+                                                stopping.contains(voter)
+                                                        || expected.contains(voter)))
+                .flatMap(nodes -> nodes)
+                .distinct()
+                .toList();
     }
 
     private static int seats(int nodes) {

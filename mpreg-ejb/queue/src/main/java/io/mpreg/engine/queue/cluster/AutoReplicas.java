@@ -12,7 +12,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Asks for three replicas of this node's durable queues that {@code mpreg.queue.replicas=auto}
- * covers, once the cluster has three nodes. They then move as after an operator's change.
+ * covers, once the cluster has three nodes, or two and a seat. They then move as after an
+ * operator's change.
  *
  * <p><b>Threads.</b> For one worker at a time.
  */
@@ -31,7 +32,7 @@ final class AutoReplicas {
 
     void review() {
         ReplicaSettings settings = context.shared().settings.replication();
-        if (settings.defaults().stream().noneMatch(rule -> rule.replicas() == ReplicaSettings.AUTO)
+        if (!settings.hasAuto()
                 || !asking.isDone()
                 || hosts.isLeaving()
                 || !context.registry().isWritable()

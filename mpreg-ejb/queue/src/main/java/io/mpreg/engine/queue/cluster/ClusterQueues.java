@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.cluster;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.engine.cluster.spi.DefinitionGate;
+import io.mpreg.engine.cluster.spi.Freshness;
 import io.mpreg.engine.queue.cluster.consume.RoamingConsumers;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueCreation;
@@ -71,10 +72,8 @@ public final class ClusterQueues implements AutoCloseable {
         directory.start();
         keeper.start();
         bindings = new ConfiguredBindings(context, declare);
-        gate =
-                new DefinitionGate(
-                        bindings.isDone() ? context.cluster().standing() : bindings,
-                        context.shared().memory.limit() / MEMORY_PART);
+        Freshness freshness = bindings.isDone() ? context.cluster().standing() : bindings;
+        gate = new DefinitionGate(freshness, context.shared().memory.limit() / MEMORY_PART);
         scheduleRound();
     }
 

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.replica;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregTimeoutException;
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.consensus.GroupRecovery;
 import io.mpreg.engine.consensus.spi.LostGroup;
@@ -48,7 +49,7 @@ public record LostGroups(ReplicatedQueues replicas) {
                         .mapToInt(known -> known.status().members().size())
                         .findFirst()
                         .orElseGet(() -> replicas.sizeOf(group));
-        return directory.holders(group).size() <= members / 2 || directory.isStuck(group);
+        return !Quorum.isMajority(directory.votes(group), members) || directory.isStuck(group);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.replica;
 
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.consensus.ConsensusGroups;
 import io.mpreg.engine.consensus.GroupDirectory;
 import java.time.Duration;
@@ -64,10 +65,13 @@ final class Newcomer {
         // one cannot bring this node's replica up to date. It may also need an operator's repair,
         // and an operator can only reach a node that is ready.
         return (group.leader().isPresent()
-                        || directory.holders(group.status().id()).size() > nodes.size() / 2)
+                        || Quorum.isMajority(directory.votes(group.status().id()), nodes.size()))
                 && (nodes.contains(self)
                         ? directory.behind(group).contains(self)
                         : nodes.size() < group.status().size()
+                                || (nodes.contains(Quorum.SEAT)
+                                        && Quorum.withoutSeat(nodes).stream()
+                                                .anyMatch(cluster.standing().away()::contains))
                                 || (replaces
                                         && nodes.stream()
                                                 .anyMatch(cluster.standing()::hasStopped)));

@@ -20,6 +20,7 @@ import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueReplication;
+import io.mpreg.engine.queue.spi.ReplicaSettings;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.time.SerialLoop;
 import java.time.Duration;
@@ -98,6 +99,7 @@ public final class ReplicatedQueues implements QueueReplication {
 
     /** Restores this node's replicas. Call it before the cluster starts. */
     public void start() {
+        groups.elastic(this::followsCluster);
         groups.start(group -> !groupsRelyingOn(group).isEmpty());
         ReplicaStreamLogs.setAsideAllBut(disk, groups.hosted());
         definitions.registry().onCurrent(newcomer::review);
@@ -225,6 +227,12 @@ public final class ReplicatedQueues implements QueueReplication {
                 .toList();
     }
 
+    /** Returns whether {@code auto} is set, and covers all queues of a group. */
+    private boolean followsCluster(String group) {
+        ReplicaSettings settings = shared.settings.replication();
+        return settings.hasAuto() && queuesOf(group).stream().allMatch(settings::isAuto);
+    }
+
     List<String> queuesOf(String group) {
         return definitions.at(QueueHome.group(group));
     }
@@ -312,7 +320,7 @@ public final class ReplicatedQueues implements QueueReplication {
 
     @Override
     public int nodes() {
-        return cluster.members().size();
+        return cluster.standing().quorum().places(cluster.members().size());
     }
 
     @Override
@@ -338,7 +346,7 @@ public final class ReplicatedQueues implements QueueReplication {
                 return ready.get().status().id();
             }
             if (candidates.isEmpty() || passed.compareTo(ELECTION) > 0) {
-                if (cluster.members().size() < replicas) {
+                if (nodes() < replicas) {
                     obstacle =
                             "the cluster has only the nodes "
                                     + cluster.members().stream().map(Member::node).toList();

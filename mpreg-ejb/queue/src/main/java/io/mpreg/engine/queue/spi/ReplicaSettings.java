@@ -53,6 +53,11 @@ public record ReplicaSettings(List<Rule> defaults, Duration replaceAfter) {
         return replicas;
     }
 
+    /** Returns whether any rule says {@code auto}. */
+    public boolean hasAuto() {
+        return defaults.stream().anyMatch(rule -> rule.replicas == AUTO);
+    }
+
     /** Returns whether the replicas of a queue follow the size of the cluster. */
     public boolean isAuto(String queue) {
         return byRule(queue).orElse(1) == AUTO;
