@@ -59,6 +59,7 @@ public final class HeapDisk implements ReplicaDisk {
     private final List<IntactRecords> setAside = new ArrayList<>();
     private int scrubs;
     private byte[] stamp = new byte[0];
+    private final Map<Integer, byte[]> turns = new HashMap<>();
 
     /** Creates a disk whose record limit is also the interval of snapshots. */
     public HeapDisk(int recordBytes) {
@@ -170,6 +171,7 @@ public final class HeapDisk implements ReplicaDisk {
                 .forEach(Collection::clear);
         damageFound = false;
         stamp = new byte[0];
+        turns.clear();
         loseStreams();
         return "damaged-" + setAside.size();
     }
@@ -207,6 +209,18 @@ public final class HeapDisk implements ReplicaDisk {
     }
 
     @Override
+    public synchronized byte[] turn(int copy) {
+        return turns.getOrDefault(copy, new byte[0]);
+    }
+
+    @Override
+    public synchronized void turn(int copy, byte[] bytes) {
+        if (hasPower()) {
+            turns.put(copy, bytes);
+        }
+    }
+
+    @Override
     public synchronized long writes() {
         return positions;
     }
@@ -235,6 +249,7 @@ public final class HeapDisk implements ReplicaDisk {
         next.damaged.addAll(damaged);
         next.setAside.addAll(setAside);
         next.stamp = stamp;
+        next.turns.putAll(turns);
         if (streamsAtPowerLoss != null) {
             next.streamDisk = streamsAtPowerLoss;
         } else if (hasStreams()) {

@@ -108,6 +108,7 @@ public final class Cluster implements AutoCloseable {
     public void start() {
         announceUrl();
         timers.schedule(settings.gossipInterval(), this::round);
+        witness.start();
         group.admitBy(admission);
         group.start(
                 new Group.Listener() {
@@ -190,7 +191,10 @@ public final class Cluster implements AutoCloseable {
         return group.release(member);
     }
 
-    /** Returns the running nodes that a release keeps apart from this one, each with the remedy. */
+    /**
+     * Returns the running nodes that a release or the casting vote keeps apart from this one, each
+     * with the remedy.
+     */
     public Map<String, String> refusedNodes() {
         return admission.refused();
     }

@@ -2,6 +2,7 @@ package io.mpreg.engine.cluster;
 
 import io.mpreg.engine.cluster.spi.ReleaseCheck;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
+import io.mpreg.engine.cluster.spi.Witness;
 import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.time.Clock;
 import java.time.Duration;
@@ -10,7 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Keeps this node apart from the peers with which it cannot share a release level.
+ * Keeps this node apart from the peers with which it cannot share a release level, and from those
+ * that the casting vote refuses.
  *
  * <pre>
  * the peer's release is below this node's level    the peer stays out
@@ -49,6 +51,11 @@ final class ReleaseAdmission implements ReleaseCheck {
     @Override
     public ReleaseLevel level() {
         return cluster.releaseGate().level();
+    }
+
+    @Override
+    public Witness witness() {
+        return cluster.witness();
     }
 
     @Override
@@ -94,7 +101,7 @@ final class ReleaseAdmission implements ReleaseCheck {
                 return Optional.of(explain(other, peer));
             }
         }
-        return Optional.empty();
+        return witness().refusal(peer.node);
     }
 
     private boolean isKnown(Peer peer) {

@@ -121,6 +121,9 @@ public final class SimulatedGroup implements Group {
     @Override
     public void admitBy(ReleaseCheck check) {
         admission = check;
+        if (check.witness().greeting().length > 0) {
+            network.judgePeers();
+        }
     }
 
     @Override

@@ -54,6 +54,7 @@ public final class SimulatedNetwork {
     private List<String> seeds = List.of();
     private UnaryOperator<String> clusterOf = node -> "";
     private boolean overlooksReleases;
+    private boolean judging;
     private double loss;
     private long distanceNanos;
     private long bytes;
@@ -103,9 +104,7 @@ public final class SimulatedNetwork {
 
     /** Sets the release that nodes claim from their next start on. They still run this code. */
     public synchronized void installRelease(ReleaseLevel release, String... nodes) {
-        if (installed.isEmpty()) {
-            watchReleases();
-        }
+        judgePeers();
         Arrays.stream(nodes).forEach(node -> installed.put(node, release));
     }
 
@@ -118,8 +117,16 @@ public final class SimulatedNetwork {
         return releases.getOrDefault(member, ReleaseLevel.CURRENT);
     }
 
-    private synchronized void watchReleases() {
-        time.schedule(Duration.ofMillis(500), this::watchReleases);
+    /** Lets the nodes test each other from now on, as they do at the fabric's handshakes. */
+    synchronized void judgePeers() {
+        if (!judging) {
+            judging = true;
+            watchRefusals();
+        }
+    }
+
+    private synchronized void watchRefusals() {
+        time.upkeep(Duration.ofMillis(500), this::watchRefusals);
         if (!findRefusals().equals(refusals)) {
             agree();
         }
@@ -138,12 +145,22 @@ public final class SimulatedNetwork {
                         && !judge.equals(peer)
                         && !release(judge.self()).isBelow(ReleaseLevel.V0_5)
                         && !cuts.contains(List.of(peer.self().node(), judge.self().node()))
-                        && judge.admission.refusal(peer.self().node(), claim).isPresent()) {
+                        && refuses(judge, peer, claim)) {
                     found.add(Set.of(judge.self(), peer.self()));
                 }
             }
         }
         return found;
+    }
+
+    private static boolean refuses(
+            SimulatedGroup judge, SimulatedGroup peer, ReleaseCheck.Claim claim) {
+        if (!judge.paused && !peer.paused) {
+            judge.admission
+                    .witness()
+                    .greeted(peer.self().node(), peer.admission.witness().greeting());
+        }
+        return judge.admission.refusal(peer.self().node(), claim).isPresent();
     }
 
     /** Sets the seeds of all nodes; without any, they are the nodes that have ever started. */
@@ -275,7 +292,7 @@ public final class SimulatedNetwork {
 
     /* Each running member joins the first subgroup with which it is fully connected. */
     private synchronized void agree() {
-        if (!installed.isEmpty()) {
+        if (judging) {
             refusals = findRefusals();
         }
         List<List<SimulatedGroup>> subgroups = new ArrayList<>();

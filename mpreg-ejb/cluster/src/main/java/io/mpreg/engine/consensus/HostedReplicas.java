@@ -91,7 +91,10 @@ final class HostedReplicas {
                                                 byToken.get(wanted.token()), "the replica is gone")
                                         .fetch(wanted.refs()));
         // In place of a damaged store, the first replica opens a new one; there may be no room yet.
-        StoreHealing.open(disk, () -> disk.exists() ? open() : List.<ReplicaLog>of())
+        StoreHealing.open(
+                        disk,
+                        cluster.witness()::erase,
+                        () -> disk.exists() ? open() : List.<ReplicaLog>of())
                 .forEach(this::run);
         host.age().start();
         directory.start(this::observe);
@@ -243,6 +246,7 @@ final class HostedReplicas {
                                 .thenCompose(left -> Futures.forAll(all(), RaftReplica::abandon))
                                 .handleAsync(
                                         (stopped, failure) -> {
+                                            cluster.witness().erase();
                                             groups().forEach(directory::withdraw);
                                             synchronized (this) {
                                                 emptying.run();

@@ -243,6 +243,17 @@ public final class JournalDisk implements ReplicaDisk {
         location.folder().stamp(bytes);
     }
 
+    @Override
+    public byte[] turn(int copy) {
+        return location.folder().turn(copy);
+    }
+
+    @Override
+    public synchronized void turn(int copy, byte[] bytes) {
+        checkOpen();
+        location.folder().turn(copy, bytes);
+    }
+
     private void checkOpen() {
         if (closed) {
             throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");

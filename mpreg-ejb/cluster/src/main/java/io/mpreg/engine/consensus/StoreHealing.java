@@ -59,12 +59,17 @@ public final class StoreHealing {
 
     /** Reads a disk at the start; if it is damaged, an empty one in its place. */
     public static <T> T open(ReplicaDisk disk, Supplier<T> reading) {
+        return open(disk, () -> {}, reading);
+    }
+
+    static <T> T open(ReplicaDisk disk, Runnable beforeSetAside, Supplier<T> reading) {
         try {
             return reading.get();
         } catch (MpregException e) {
             if (!StorageDamage.is(e)) {
                 throw e;
             }
+            beforeSetAside.run();
             setAside(disk, String.valueOf(e.getMessage()));
             return reading.get();
         }

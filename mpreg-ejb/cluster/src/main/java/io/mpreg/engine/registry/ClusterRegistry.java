@@ -456,11 +456,13 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
 
     /** Announces this node's stop, and waits until the voters can do without it. */
     public void leave() {
+        cluster.witness().stopping(true);
         retirement.begin();
     }
 
     /** Undoes {@link #leave}. */
     public void stay() {
+        cluster.witness().stopping(false);
         retirement.undo();
     }
 

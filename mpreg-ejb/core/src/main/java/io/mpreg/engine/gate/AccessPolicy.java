@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -48,6 +49,7 @@ final class AccessPolicy {
     private volatile UnaryOperator<String> regionOwners = region -> "";
     volatile Function<String, List<String>> queuePatterns = queue -> List.of();
     volatile Function<String, Optional<String>> scheduleOwners = schedule -> Optional.empty();
+    volatile Supplier<Optional<String>> outage = Optional::empty;
 
     AccessPolicy(AccessSettings settings, Clock clock) {
         this.settings = settings;

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -116,6 +117,13 @@ public final class Gate {
     /** Sets the condition under which the node expects to learn of rules that it has missed. */
     public void awaitRulesWhile(BooleanSupplier starting) {
         policy.awaitRulesWhile(starting);
+    }
+
+    /**
+     * Sets the source of a reason for which the node takes no work. Operators can still inspect it.
+     */
+    public void refuseWorkWhile(Supplier<Optional<String>> reason) {
+        policy.outage = reason;
     }
 
     public OpenRights openRights() {

@@ -307,6 +307,22 @@ public final class Permissions {
                 && QueueKind.of(name) == QueueKind.SCHEDULE) {
             authorizeRun(name.substring(MpregSchedule.QUEUES.length()));
         }
+        if (action == Action.PUBLISH || action == Action.SEND) {
+            admitWork();
+        }
+    }
+
+    /**
+     * Checks that the node takes work. Receivers may stay and wait, and operators can inspect it.
+     *
+     * @throws MpregException {@link ErrorCode#UNAVAILABLE} on an overruled node of a pair
+     */
+    public void admitWork() {
+        Optional<String> outage = policy.outage.get();
+        if (outage.isPresent() && caller.origin() != Caller.Origin.NODE) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE, outage.get(), Map.of("uncertain", false));
+        }
     }
 
     /* Each message in the queue of a scheduled method runs that method. */

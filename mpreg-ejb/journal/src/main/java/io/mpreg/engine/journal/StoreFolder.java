@@ -14,11 +14,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The folder of a journal of replicas within the data folder, with its stamp and its damaged
- * predecessors.
+ * The folder of a journal of replicas within the data folder, with its stamp, its turn and its
+ * damaged predecessors.
  */
 public record StoreFolder(DiskTree data, String name) {
     private static final String STAMP = "stamp";
+    private static final String TURN = "turn-";
     private static final String DAMAGED = ".damaged-";
     private static final int MAX_STAMP_BYTES = 64 << 10;
 
@@ -74,26 +75,43 @@ public record StoreFolder(DiskTree data, String name) {
     }
 
     public byte[] stamp() {
-        try (DiskFile file = data.folder(name).open(STAMP)) {
+        return read(STAMP);
+    }
+
+    public void stamp(byte[] bytes) {
+        write(STAMP, bytes);
+    }
+
+    public byte[] turn(int copy) {
+        return read(TURN + copy);
+    }
+
+    public void turn(int copy, byte[] bytes) {
+        write(TURN + copy, bytes);
+    }
+
+    private byte[] read(String fileName) {
+        try (DiskFile file = data.folder(name).open(fileName)) {
             ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(file.size(), MAX_STAMP_BYTES));
             file.read(bytes, 0);
             return bytes.array();
-        } catch (IOException withoutAStamp) {
+        } catch (IOException withoutTheFile) {
             return new byte[0];
         }
     }
 
-    public void stamp(byte[] bytes) {
+    private void write(String fileName, byte[] bytes) {
         DiskTree folder = data.folder(name);
         access(
-                "writing its stamp",
+                "writing its " + fileName,
                 () -> {
-                    try (DiskFile file =
-                            folder.list().contains(STAMP)
-                                    ? folder.open(STAMP)
-                                    : folder.create(STAMP)) {
+                    boolean exists = folder.list().contains(fileName);
+                    try (DiskFile file = exists ? folder.open(fileName) : folder.create(fileName)) {
                         file.write(ByteBuffer.wrap(bytes), 0);
                         file.force();
+                    }
+                    if (!exists) {
+                        folder.forceNames();
                     }
                     return true;
                 });

@@ -46,7 +46,9 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Trampoline;
 import io.mpreg.engine.traffic.ClientTraffic;
 import io.mpreg.engine.traffic.TrafficMeter;
+import io.mpreg.engine.witness.VoteTable;
 import io.mpreg.wire.ws.CloseCode;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -74,7 +76,16 @@ public final class LocalNode implements MpregNode, AutoCloseable {
             Platform platform,
             Optional<NodeStores> stores,
             Optional<Group> group) {
-        this(Systems.open(settings, platform, stores, group));
+        this(settings, platform, stores, group, Optional.empty());
+    }
+
+    LocalNode(
+            NodeSettings settings,
+            Platform platform,
+            Optional<NodeStores> stores,
+            Optional<Group> group,
+            Optional<VoteTable> table) {
+        this(Systems.open(settings, platform, stores, group, table));
     }
 
     private LocalNode(Systems systems) {
@@ -96,6 +107,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         SystemMetrics.register(systems, sessions);
         ClusterWatch.register(systems, settings.monitor().alerts().forgetMembers());
         systems.cluster().ifPresent(sessions::join);
+        systems.cluster().ifPresent(this::dropClientsIfOverruled);
 
         systems.queries().findRequestsIn(sessions::requests);
         systems.federation().ifPresent(links -> links.receiveIn(sessions.gathering(Runnable::run)));
@@ -131,6 +143,17 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     public static LocalNode start(
             NodeSettings settings, Platform platform, NodeStores stores, Group group) {
         return new LocalNode(settings, platform, Optional.of(stores), Optional.of(group));
+    }
+
+    /** Starts a member of a cluster with a witness. The caller closes the table, after the node. */
+    public static LocalNode start(
+            NodeSettings settings,
+            Platform platform,
+            NodeStores stores,
+            Group group,
+            VoteTable table) {
+        return new LocalNode(
+                settings, platform, Optional.of(stores), Optional.of(group), Optional.of(table));
     }
 
     /** Starts a node over open systems. Their owners close them after the node. */
@@ -255,6 +278,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     public boolean isReady() {
         return registry().map(ClusterRegistry::isReady).orElse(true)
                 && !ClusterWatch.isIdTaken(systems)
+                && cluster().flatMap(one -> one.witness().overruling()).isEmpty()
                 && systems.replicas().isFilled()
                 && !departure.isDraining()
                 && !declarations().awaitsImport()
@@ -380,6 +404,22 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     private NodeClient client(ClientContext context, Executor calls, Executor queueing) {
         checkRunning();
         return new NodeClient(systems, context, calls, queueing);
+    }
+
+    /* Remote clients then connect to the partner. */
+    private void dropClientsIfOverruled(Cluster cluster) {
+        if (cluster.witness().hasKey(cluster.self())) {
+            cluster.workers()
+                    .repeat(
+                            Duration.ofSeconds(1),
+                            () ->
+                                    cluster.witness()
+                                            .overruling()
+                                            .ifPresent(
+                                                    reason ->
+                                                            sessions.closeRemote(
+                                                                    "the node is overruled")));
+        }
     }
 
     private void checkRunning() {

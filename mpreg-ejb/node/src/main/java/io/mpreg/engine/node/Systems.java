@@ -43,6 +43,7 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.traffic.ClientTraffic;
 import io.mpreg.engine.transaction.TransactionEngine;
+import io.mpreg.engine.witness.VoteTable;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
@@ -158,11 +159,12 @@ final class Systems implements AutoCloseable {
             NodeSettings settings,
             Platform platform,
             Optional<NodeStores> stores,
-            Optional<Group> group) {
+            Optional<Group> group,
+            Optional<VoteTable> table) {
         return OpenParts.allOrNone(
                 parts -> {
                     NodeServices node =
-                            parts.add(NodeServices.open(settings, platform, stores, group));
+                            parts.add(NodeServices.open(settings, platform, stores, group, table));
                     RouterSystem routing = parts.add(RouterSystem.open(node));
                     CacheSystem cache = parts.add(CacheSystem.open(node, routing));
                     QueueSystem queues = parts.add(QueueSystem.open(node, routing));

@@ -140,6 +140,9 @@ public final class Sessions implements AutoCloseable {
         }
         SessionClient client = clients.client(caller);
         client.permissions().admit();
+        if (caller.origin() == Caller.Origin.REMOTE) {
+            client.permissions().admitWork();
+        }
         client.permissions().limits().acquireSession();
         Session session = new Session(host, caller, client, channel, dialect);
         open.add(session.core());

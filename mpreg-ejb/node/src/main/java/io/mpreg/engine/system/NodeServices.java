@@ -21,6 +21,8 @@ import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.registry.spi.RegistrySettings;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
+import io.mpreg.engine.witness.CastingVote;
+import io.mpreg.engine.witness.VoteTable;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -80,7 +82,17 @@ public record NodeServices(
             Platform platform,
             Optional<NodeStores> stores,
             Optional<Group> group) {
-        return OpenParts.allOrNone(parts -> open(settings, platform, stores, group, parts));
+        return open(settings, platform, stores, group, Optional.empty());
+    }
+
+    /** Opens the services of a node that may have a witness. The caller closes the table. */
+    public static NodeServices open(
+            NodeSettings settings,
+            Platform platform,
+            Optional<NodeStores> stores,
+            Optional<Group> group,
+            Optional<VoteTable> table) {
+        return OpenParts.allOrNone(parts -> open(settings, platform, stores, group, table, parts));
     }
 
     private static NodeServices open(
@@ -88,6 +100,7 @@ public record NodeServices(
             Platform platform,
             Optional<NodeStores> stores,
             Optional<Group> group,
+            Optional<VoteTable> table,
             OpenParts parts) {
         NodeInfo info = settings.identity().info();
         UlidSource ulids =
@@ -115,6 +128,9 @@ public record NodeServices(
                                     platform,
                                     memory));
             cluster.metrics(monitor::gauge);
+            CastingVote vote =
+                    parts.add(new CastingVote(cluster, info.cluster(), platform, disk, table));
+            cluster.witness(vote);
             RegistrySettings rules =
                     new RegistrySettings(
                             settings.cluster().withoutMajority(),
@@ -123,11 +139,15 @@ public record NodeServices(
                     parts.add(
                             new ClusterRegistry(
                                     rules, info, cluster, platform, ulids, disk, memory));
+            vote.load();
         } else {
             Optional<ReplicaDisk> own = stores.isPresent() ? given : Optional.of(disk);
             registry = parts.add(new LoneRegistry(info, own, ulids, memory));
         }
         Gate gate = new Gate(settings.gate(), platform.clock());
+        if (cluster != null) {
+            gate.refuseWorkWhile(cluster.witness()::overruling);
+        }
         Questions questions = Questions.of(Optional.ofNullable(cluster), info.node());
         AccessRules access = parts.add(new AccessRules(gate, registry, questions, platform));
         return new NodeServices(

@@ -419,6 +419,7 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
     }
 
     private RpcRequest checked(RpcRequest request, boolean stored) {
+        context.permissions().admitWork();
         CallRights.authorizeCall(context.permissions(), request, stored);
         if (TriggeredCalls.includes(request)) {
             throw MpregRequestException.field(

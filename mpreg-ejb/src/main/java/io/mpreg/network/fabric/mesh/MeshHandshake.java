@@ -45,6 +45,7 @@ final class MeshHandshake {
     private final byte[] ownChallenge;
     private byte @Nullable [] otherChallenge;
     private Optional<ReleaseCheck.Claim> otherRelease = Optional.empty();
+    private byte[] otherTurn = {};
 
     /** The end of the acceptor's identity. */
     private byte[] greeting = {};
@@ -112,6 +113,9 @@ final class MeshHandshake {
         }
         in.readFully(new byte[NONCE_BYTES]);
         otherRelease = PeerReleases.read(in);
+        if (in.available() > 0) {
+            otherTurn = MeshCodec.readBlock(in);
+        }
         otherChallenge = frame;
     }
 
@@ -183,7 +187,7 @@ final class MeshHandshake {
 
     private void checkRelease(Member peer, boolean greets) throws PeerRefusedException {
         if (otherRelease.isPresent()) {
-            releases.told(peer, otherRelease.get());
+            releases.told(peer, otherRelease.get(), otherTurn);
         } else if (dials) {
             releases.answered(peer, greets);
         }

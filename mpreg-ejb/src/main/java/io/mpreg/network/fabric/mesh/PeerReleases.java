@@ -16,9 +16,9 @@ import java.util.Optional;
 /**
  * The releases of the peers, as their handshakes show them.
  *
- * <p>Since 0.5.0 a challenge ends with the node's release and level. Nodes of 0.3.0 and 0.4.0 dial
- * alike, but only the latter greets when it is dialled. A peer is heard only on the link that this
- * node dials, so one of 0.3.0 is known before it could become a member.
+ * <p>Since 0.5.0 a challenge ends with the node's release, level and turn. Nodes of 0.3.0 and 0.4.0
+ * dial alike, but only the latter greets when it is dialled. A peer is heard only on the link that
+ * this node dials, so one of 0.3.0 is known before it could become a member.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -44,6 +44,7 @@ public final class PeerReleases {
             out.writeShort(one.major());
             out.writeShort(one.minor());
         }
+        MeshCodec.writeBlock(out, check.witness().greeting());
     }
 
     /** Reads the end of a peer's challenge. */
@@ -57,7 +58,8 @@ public final class PeerReleases {
         return new ReleaseLevel(in.readUnsignedShort(), in.readUnsignedShort());
     }
 
-    void told(Member peer, Claim claim) {
+    void told(Member peer, Claim claim, byte[] turn) {
+        check.witness().greeted(peer.node(), turn);
         claims.put(peer, claim);
     }
 

@@ -6,6 +6,7 @@ import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Greetings;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.ReleaseCheck;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
@@ -123,6 +124,11 @@ public final class ThreadedGroup implements Group {
     @Override
     public void greetWith(Greetings greetings) {
         group.greetWith(greetings);
+    }
+
+    @Override
+    public void admitBy(ReleaseCheck check) {
+        group.admitBy(check);
     }
 
     @Override

@@ -72,6 +72,7 @@ final class RegionRights {
     }
 
     void read() {
+        permissions.admitWork();
         if (!reads()) {
             permissions.authorizeRead(Action.CACHE_READ, region);
         }
@@ -93,12 +94,14 @@ final class RegionRights {
     }
 
     void invalidate() {
+        permissions.admitWork();
         if (!invalidates()) {
             permissions.authorize(Action.CACHE_WRITE, region);
         }
     }
 
     void write() {
+        permissions.admitWork();
         if (!writes()) {
             invalidate();
             permissions.authorize(Action.ADMINISTER, region);
@@ -110,6 +113,7 @@ final class RegionRights {
     }
 
     void structure(String operation) {
+        permissions.admitWork();
         if (!writes() && !onlyReads(operation)) {
             write();
         }

@@ -3,7 +3,8 @@ package io.mpreg.engine.cluster.spi;
 import java.util.Optional;
 
 /**
- * The test of a peer's release. A group has no link to a peer that fails it.
+ * The test of a peer's release, and of its turn in a pair. A group has no link to a peer that fails
+ * it.
  *
  * <p><b>Threads.</b> Thread-safe. No method blocks.
  */
@@ -30,6 +31,11 @@ public interface ReleaseCheck {
 
     /** Returns the level that this node tells its peers. */
     ReleaseLevel level();
+
+    /** Returns the vote whose greetings the group exchanges at each handshake, before the test. */
+    default Witness witness() {
+        return Witness.NONE;
+    }
 
     /**
      * Returns the cause and the remedy if a proven peer must stay out. The group asks at each

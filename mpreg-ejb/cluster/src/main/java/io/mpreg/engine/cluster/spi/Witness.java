@@ -1,6 +1,7 @@
 package io.mpreg.engine.cluster.spi;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The casting vote of a pair, as the systems of a node use it. Each group of a pair has a third
@@ -11,6 +12,9 @@ import java.util.List;
  */
 public interface Witness {
     Witness NONE = new Witness() {};
+
+    /** Begins to vote. The cluster calls it at its start, when all participants have joined. */
+    default void start() {}
 
     /** Returns whether a member, which may be this one, has announced that it has a database. */
     default boolean hasKey(Member member) {
@@ -62,5 +66,26 @@ public interface Witness {
 
     default VoteStatus status() {
         return new VoteStatus(List.of());
+    }
+
+    /**
+     * Returns the cause and the remedy if this node is overruled. It is cheap enough for each
+     * request.
+     */
+    default Optional<String> overruling() {
+        return Optional.empty();
+    }
+
+    /** Returns the turn that this node tells at each handshake; empty without a database. */
+    default byte[] greeting() {
+        return new byte[0];
+    }
+
+    /** Takes the greeting of a proven peer. */
+    default void greeted(String node, byte[] greeting) {}
+
+    /** Returns the cause and the remedy if this node must have no link to a peer. */
+    default Optional<String> refusal(String node) {
+        return Optional.empty();
     }
 }

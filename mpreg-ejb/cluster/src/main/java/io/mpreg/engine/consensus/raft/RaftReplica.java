@@ -13,6 +13,7 @@ import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.consensus.spi.ReplicatedMachine;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.engine.time.DedicatedLoop;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Comparator;
@@ -38,7 +39,7 @@ public final class RaftReplica {
     private final ReplicaHost host;
     private final ReplicaLog log;
     private final ReplicatedMachine machine;
-    private final ReplicaThread thread;
+    private final DedicatedLoop thread;
     private final ReplicaVote vote;
     private final ReplicaInbox inbox = new ReplicaInbox();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -53,7 +54,7 @@ public final class RaftReplica {
         this.host = host;
         this.log = log;
         this.machine = machine;
-        this.thread = new ReplicaThread(host.platform(), host.cluster().allowsThreads());
+        this.thread = new DedicatedLoop(host.platform(), host.cluster().allowsThreads());
         this.vote = new ReplicaVote(host.cluster(), log.identity().size());
         LibraryLog.quieten();
     }

@@ -82,6 +82,12 @@ public interface ReplicaDisk extends AutoCloseable {
     /** Overwrites a few bytes beside the records of an open disk, and forces them. */
     void stamp(byte[] bytes);
 
+    /** Returns a numbered copy of the casting vote's turn, which is kept like the stamp. */
+    byte[] turn(int copy);
+
+    /** Overwrites a copy of the turn, and forces it. */
+    void turn(int copy, byte[] bytes);
+
     /** Returns the status of the journal, if one is open. */
     default Optional<JournalStatus> status() {
         return Optional.empty();

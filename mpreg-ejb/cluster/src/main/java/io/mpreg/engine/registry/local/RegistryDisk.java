@@ -172,6 +172,16 @@ public final class RegistryDisk implements ReplicaDisk {
     }
 
     @Override
+    public byte[] turn(int copy) {
+        return journal.turn(copy);
+    }
+
+    @Override
+    public void turn(int copy, byte[] bytes) {
+        journal.turn(copy, bytes);
+    }
+
+    @Override
     public void close() {
         journal.close();
     }

@@ -1,9 +1,5 @@
-package io.mpreg.engine.consensus.raft;
+package io.mpreg.engine.time;
 
-import io.mpreg.engine.time.Platform;
-import io.mpreg.engine.time.Scheduler;
-import io.mpreg.engine.time.SerialLoop;
-import io.mpreg.engine.time.Worker;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -11,12 +7,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread of one replica. It is not one of the node's workers, because listeners wait for it and
- * busy workers would cause elections. In a simulation it borrows the workers.
+ * A sequence of tasks on a thread of their own, for work that waits for a disk or that busy workers
+ * must not delay, such as a replica's. In a simulation it borrows the workers.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-final class ReplicaThread implements Executor {
+public final class DedicatedLoop implements Executor {
     private static final Duration IDLE = Duration.ofSeconds(1);
     private static final int TASKS_PER_TURN = 1024;
 
@@ -25,7 +21,7 @@ final class ReplicaThread implements Executor {
     private final SerialLoop serial;
     private volatile boolean stopped;
 
-    ReplicaThread(Platform platform, boolean dedicated) {
+    public DedicatedLoop(Platform platform, boolean dedicated) {
         Worker own = dedicated ? Worker.of(platform.threads(), this::work) : null;
         worker = own;
         Executor executor =
@@ -35,8 +31,7 @@ final class ReplicaThread implements Executor {
                             turn.set(task);
                             own.wake();
                         };
-        // Frames are bounded before they become tasks, and each other source has few tasks at a
-        // time.
+        // The owner bounds the number of waiting tasks.
         serial = new Scheduler(executor, platform, () -> stopped).loop(TASKS_PER_TURN);
         if (own != null) {
             own.start();
@@ -49,12 +44,12 @@ final class ReplicaThread implements Executor {
     }
 
     /** Runs a task on the calling thread if no other one runs. */
-    void executeHere(Runnable task) {
+    public void executeHere(Runnable task) {
         serial.executeHere(task);
     }
 
     /** Drops the waiting tasks, and ends the thread after the running one. */
-    void stop() {
+    public void stop() {
         serial.close();
         stopped = true;
         if (worker != null) {
