@@ -4,15 +4,21 @@ import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.network.fabric.FabricSettings;
 import io.mpreg.network.fabric.proof.ProofSettings;
 import io.mpreg.network.fabric.seed.Seed;
+import io.mpreg.wire.text.ListText;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The keys of a node's membership in a cluster. */
 final class ClusterKeys {
     private static final String URL_FORM = "such as ws://HOST:PORT/mpreg/fabric or HOST:PORT";
+    private static final String DATA_SOURCE =
+            "the JNDI name of a data source of the server, such as jdbc/shop; for no witness, leave the key out";
+    private static final Pattern URL = Pattern.compile("(?i)\\W?(jdbc:|(?!java:)\\w+://)");
     private static final Duration SHORTEST = Duration.ofMillis(10);
     private static final Duration HOUR = Duration.ofHours(1);
 
@@ -55,6 +61,7 @@ final class ClusterKeys {
                                         .toList()),
                 keys.optional("mpreg.cluster.dns", "one URL, " + URL_FORM, Seed::parse),
                 keys.optional("mpreg.cluster.data-source", "a JNDI name", text -> text),
+                witness(),
                 keys.duration(
                         "mpreg.cluster.failure-timeout",
                         FabricSettings.defaults().failureTimeout(),
@@ -80,6 +87,26 @@ final class ClusterKeys {
                         FabricSettings.defaults().redialDelay(),
                         Duration.ZERO,
                         Duration.ofMinutes(5)));
+    }
+
+    private Optional<String> witness() {
+        Optional<String> name =
+                keys.optional(FabricSettings.WITNESS, DATA_SOURCE, ClusterKeys::jndiName);
+        // The message leaves out the value, because a JDBC URL may hold a password.
+        if (name.filter(text -> URL.matcher(text).lookingAt()).isPresent()) {
+            keys.problem(FabricSettings.WITNESS + " is a URL, but it takes " + DATA_SOURCE);
+        }
+        return name;
+    }
+
+    private static String jndiName(String text) {
+        if (URL.matcher(text).lookingAt()) {
+            return text;
+        }
+        if (ValueParser.asFlag(text).isPresent() || text.equalsIgnoreCase("none")) {
+            throw new IllegalArgumentException(text);
+        }
+        return ListText.single(text);
     }
 
     /* A server listens on the wildcard address, but nobody can dial it. */

@@ -110,7 +110,9 @@ public record NodeConfiguration(
                         systems.router(names),
                         systems.rpc(),
                         pubSub,
-                        queues.queues(definitions.map(StartFile::queues).orElse(Map.of())),
+                        queues.queues(
+                                definitions.map(StartFile::queues).orElse(Map.of()),
+                                fabric.witness().isPresent()),
                         queues.journal(),
                         systems.cache(),
                         systems.schedules(),

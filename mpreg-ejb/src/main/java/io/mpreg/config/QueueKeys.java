@@ -35,7 +35,7 @@ final class QueueKeys {
         this.keys = keys;
     }
 
-    QueueEngineSettings queues(Map<String, QueueSpec> defined) {
+    QueueEngineSettings queues(Map<String, QueueSpec> defined, boolean hasWitness) {
         QueueEngineSettings preset = QueueEngineSettings.defaults();
         Optional<Integer> fanOut =
                 DroppingLimits.number(
@@ -87,11 +87,7 @@ final class QueueKeys {
                 keys.duration("mpreg.queue.quiet-time", preset.quietTime(), NONE, DAY),
                 keys.duration("mpreg.queue.unreadable-wait", preset.unreadableWait(), NONE, YEAR),
                 new ReplicaSettings(
-                        keys.rules(
-                                "mpreg.queue.replicas",
-                                List.of(),
-                                "auto, 1, 3, 5 or 7, or rules such as 'scratch.#=1, orders.#=3'",
-                                QueueKeys::replicaRules),
+                        replicas(hasWitness),
                         keys.duration(
                                 "mpreg.queue.replace-after",
                                 preset.replication().replaceAfter(),
@@ -118,6 +114,22 @@ final class QueueKeys {
                         keys.choice("mpreg.queue.strategy", preset.sends().strategy())),
                 BindingKeys.read(keys),
                 defined);
+    }
+
+    /* A queue with one copy cannot fail over, so with a witness only a rule makes such a queue. */
+    private List<ReplicaSettings.Rule> replicas(boolean hasWitness) {
+        String key = "mpreg.queue.replicas";
+        List<ReplicaSettings.Rule> given =
+                keys.rules(
+                        key,
+                        List.of(),
+                        "auto, 1, 3, 5 or 7, or rules such as 'scratch.#=1, orders.#=3'",
+                        QueueKeys::replicaRules);
+        if (!hasWitness) {
+            return given;
+        }
+        keys.showDefault(key, "auto");
+        return Stream.concat(given.stream(), Stream.of(replicaRule("auto"))).distinct().toList();
     }
 
     /* The default is a word, so that every value beats the consumer's edition. */

@@ -66,6 +66,7 @@ class WrittenDefaultsTest {
             strings = {
                 "",
                 "mp.config.profile=dev",
+                "mpreg.cluster.witness=jdbc/shop",
                 LINK + " mpreg.transport.secured=true mpreg.federation.rate-per-minute=9",
                 "mpreg.node.threads=300 mpreg.transport.max-frame=1MiB mpreg.federation.heartbeat=9s"
             })

@@ -8,6 +8,7 @@ import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
+import io.mpreg.network.database.NamedDataSource;
 import io.mpreg.network.fabric.jgroups.ChannelGroup;
 import io.mpreg.network.fabric.mesh.DialPolicy;
 import io.mpreg.network.fabric.mesh.Mesh;
@@ -75,7 +76,7 @@ public final class Fabric implements AutoCloseable {
             boolean tcp,
             Platform platform,
             DialPolicy dials,
-            TableSeeds.Naming naming) {
+            NamedDataSource.Naming naming) {
         check(settings, secured);
         MemberCredentials credentials = MemberCredentials.load(settings.proof());
         PeerIdentity self =
@@ -121,7 +122,10 @@ public final class Fabric implements AutoCloseable {
         String proofs = ProofSettings.SECRET_FILE + " or " + ProofSettings.KEY_STORE;
         if (settings.url().isEmpty()) {
             problems.add(
-                    "mpreg.cluster.url is missing: a member of a cluster needs the URL at which the others reach it, such as ws://HOST:PORT/mpreg/fabric");
+                    "mpreg.cluster.url is missing: a member of a cluster needs the URL at which the others reach it, such as ws://HOST:PORT/mpreg/fabric"
+                            + (settings.witness().isPresent()
+                                    ? "; on a single server, remove " + FabricSettings.WITNESS
+                                    : ""));
         }
         if (secured && !settings.proof().demandsProof()) {
             problems.add(

@@ -15,6 +15,9 @@ import java.util.Optional;
  * @param dns {@code mpreg.cluster.dns}: a URL whose host name has an address for each node
  * @param dataSource {@code mpreg.cluster.data-source}: the JNDI name of the database with the table
  *     of members
+ * @param witness {@code mpreg.cluster.witness}: the JNDI name of a database on a third machine,
+ *     with which either of two nodes can take over. Queues that {@code mpreg.queue.replicas} does
+ *     not match then get {@code auto}.
  * @param failureTimeout {@code mpreg.cluster.failure-timeout}: the time after which a silent member
  *     is excluded. It must be the same on all nodes.
  * @param proof the proof of membership
@@ -26,9 +29,12 @@ public record FabricSettings(
         List<URI> seeds,
         Optional<URI> dns,
         Optional<String> dataSource,
+        Optional<String> witness,
         Duration failureTimeout,
         ProofSettings proof,
         Duration redialDelay) {
+    public static final String WITNESS = "mpreg.cluster.witness";
+
     public FabricSettings {
         seeds = List.copyOf(seeds);
     }
@@ -39,6 +45,7 @@ public record FabricSettings(
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Duration.ofSeconds(5),
                 ProofSettings.defaults(),
                 Duration.ofSeconds(5));
@@ -46,6 +53,10 @@ public record FabricSettings(
 
     /** Returns whether the node is meant to be a member of a cluster. */
     public boolean isClustered() {
-        return url.isPresent() || !seeds.isEmpty() || dns.isPresent() || dataSource.isPresent();
+        return url.isPresent()
+                || !seeds.isEmpty()
+                || dns.isPresent()
+                || dataSource.isPresent()
+                || witness.isPresent();
     }
 }

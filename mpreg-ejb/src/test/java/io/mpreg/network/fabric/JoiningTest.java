@@ -145,6 +145,8 @@ class JoiningTest {
         assertThatThrownBy(() -> nodes.start("a", "url=", "seeds=" + nodes.endpoint().url()))
                 .isInstanceOf(MpregConfigException.class)
                 .hasMessageContaining("mpreg.cluster.url is missing");
+        assertThatThrownBy(() -> nodes.start("a", "url=", "witness=jdbc/x"))
+                .hasMessageContainingAll("url is missing", "remove mpreg.cluster.witness");
     }
 
     private static FabricSettings read(String name, String value) {

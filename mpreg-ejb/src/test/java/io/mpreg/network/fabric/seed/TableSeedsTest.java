@@ -3,15 +3,10 @@ package io.mpreg.network.fabric.seed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.network.database.TemporaryDatabase;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -21,26 +16,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The table of members on real database servers. */
 @Tag("external")
 class TableSeedsTest {
-    private static final String PASSWORD = "only-for-tests";
+
     private static final URI A = Seed.parse("a:9080");
     private static final URI B = Seed.parse("b:9080");
 
-    private Process server;
-    private String url;
+    private TemporaryDatabase server;
 
     @AfterEach
     void stop() throws IOException {
-        server.getOutputStream().close();
-        server.onExit().join();
+        server.close();
     }
 
     /* One test for each server, because a start takes seconds. */
     @ParameterizedTest
     @ValueSource(strings = {"postgresql", "mariadb"})
     void nodesMeetInTheTable(String product) throws Exception {
-        start(product);
-        DataSource database = as("tester");
-        aUserWhoMayNotCreateItIsToldSo(database, product);
+        server = new TemporaryDatabase(product);
+        DataSource database = server.as(TemporaryDatabase.OWNER);
+        aUserWhoMayNotCreateItIsToldSo();
 
         TableSeeds a = new TableSeeds("jdbc/x", name -> database, "shop", A);
         TableSeeds b = new TableSeeds("jdbc/x", name -> database, "shop", B);
@@ -49,9 +42,9 @@ class TableSeedsTest {
         assertThat(new TableSeeds("jdbc/x", name -> database, "Shop", Seed.parse("c:1")).find())
                 .isEmpty();
 
-        run("stop");
+        server.run("stop");
         assertThatThrownBy(a::find).isInstanceOf(IOException.class);
-        run("start");
+        server.run("start");
         assertThat(a.find()).containsExactlyInAnyOrder(Seed.of(A), Seed.of(B));
 
         // A live node restores its row, and one that has left does not.
@@ -66,47 +59,10 @@ class TableSeedsTest {
         assertThat(moved.find()).containsExactly(Seed.of(B));
     }
 
-    private void aUserWhoMayNotCreateItIsToldSo(DataSource owner, String product)
-            throws SQLException {
-        try (Connection connection = owner.getConnection();
-                Statement statement = connection.createStatement()) {
-            if (product.equals("mariadb")) {
-                statement.execute("CREATE USER clerk@127.0.0.1 IDENTIFIED BY '" + PASSWORD + "'");
-                statement.execute("GRANT SELECT ON * TO clerk@127.0.0.1");
-            } else {
-                statement.execute("CREATE USER clerk PASSWORD '" + PASSWORD + "'");
-                statement.execute("REVOKE CREATE ON SCHEMA public FROM PUBLIC");
-            }
-        }
-        DataSource restricted = as("clerk");
+    private void aUserWhoMayNotCreateItIsToldSo() throws SQLException {
+        server.addClerk();
+        DataSource restricted = server.as("clerk");
         assertThatThrownBy(new TableSeeds("jdbc/x", name -> restricted, "shop", A)::find)
                 .hasMessageContainingAll("MPREG_MEMBERS", "denied");
-    }
-
-    private void start(String product) throws IOException {
-        String port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = Integer.toString(free.getLocalPort());
-        }
-        server =
-                new ProcessBuilder("../it/orders/" + product, port, "tester", PASSWORD)
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
-        url = server.inputReader().readLine();
-        assertThat(url).as("%s is installed and has started", product).isNotNull();
-    }
-
-    private void run(String command) throws IOException {
-        server.outputWriter().append(command).append('\n').flush();
-        assertThat(server.inputReader().readLine()).isEqualTo(command);
-    }
-
-    /** Returns a data source that only opens connections. */
-    private DataSource as(String user) {
-        return (DataSource)
-                Proxy.newProxyInstance(
-                        getClass().getClassLoader(),
-                        new Class<?>[] {DataSource.class},
-                        (proxy, method, none) -> DriverManager.getConnection(url, user, PASSWORD));
     }
 }

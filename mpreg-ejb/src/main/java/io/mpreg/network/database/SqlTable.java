@@ -1,0 +1,93 @@
+package io.mpreg.network.database;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.sql.SQLRecoverableException;
+import java.sql.SQLTransientException;
+import java.util.regex.Pattern;
+
+/**
+ * A table that the node creates whenever it is missing.
+ *
+ * @param columns the definitions of the columns and keys, in SQL that all databases take
+ */
+public record SqlTable(String name, String columns) {
+    private static final Logger LOG = System.getLogger(SqlTable.class.getName());
+    private static final int TIMEOUT_SECONDS = 5;
+
+    /** The SQL states of lost connections, deadlocks, lacking resources, locks and time-outs. */
+    private static final Pattern TRANSIENT = Pattern.compile("08|40|53|55P03|57|70|HYT");
+
+    /** Statements on a connection. */
+    public interface Work<T> {
+        T run(Connection connection) throws SQLException;
+    }
+
+    /** The failure to read a table that cannot be created either. */
+    static final class MissingException extends SQLException {
+        private static final long serialVersionUID = 1L;
+
+        MissingException(String table, SQLException notCreated, SQLException notRead) {
+            super(
+                    "%s can be neither created (%s) nor read (%s)"
+                            .formatted(table, notCreated.getMessage(), notRead.getMessage()),
+                    notCreated.getSQLState(),
+                    notRead);
+        }
+    }
+
+    /** Runs a query, and creates the table if the query needs that. */
+    public <T> T readOrCreate(Connection connection, Work<T> query) throws SQLException {
+        try {
+            return query.run(connection);
+        } catch (SQLException missing) {
+            if (isTransient(missing)) {
+                throw missing;
+            }
+        }
+        try {
+            update(connection, "CREATE TABLE " + name + " (" + columns + ")");
+            LOG.log(Level.INFO, "created the missing table {0}", name);
+        } catch (SQLException notCreated) {
+            // Another node may have been first.
+            try {
+                return query.run(connection);
+            } catch (SQLException e) {
+                throw new MissingException(name, notCreated, e);
+            }
+        }
+        return query.run(connection);
+    }
+
+    /** Runs a statement with a time limit. */
+    public static void update(Connection connection, String sql, String... values)
+            throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            limitTime(connection, statement);
+            for (int i = 0; i < values.length; i++) {
+                statement.setString(i + 1, values[i]);
+            }
+            statement.executeUpdate();
+        }
+    }
+
+    /** Has the database cancel a statement that takes too long. */
+    public static void limitTime(Connection connection, PreparedStatement statement)
+            throws SQLException {
+        // H2 keeps a statement's timeout for the whole session, which the application gets next.
+        if (!connection.getMetaData().getDatabaseProductName().equals("H2")) {
+            statement.setQueryTimeout(TIMEOUT_SECONDS);
+        }
+    }
+
+    private static boolean isTransient(SQLException failure) {
+        return failure instanceof SQLTransientException
+                || failure instanceof SQLRecoverableException
+                || failure instanceof SQLNonTransientConnectionException
+                || TRANSIENT.matcher(String.valueOf(failure.getSQLState())).lookingAt();
+    }
+}
