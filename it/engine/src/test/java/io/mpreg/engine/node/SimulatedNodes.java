@@ -6,14 +6,17 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.cluster.SimulatedNetwork;
+import io.mpreg.engine.cluster.spi.VoteStatus;
 import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.MemoryStore;
+import io.mpreg.engine.queue.cluster.HeapQueueDisk;
 import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.system.NodeStores;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.witness.SimulatedDatabase;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -29,6 +32,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -38,9 +42,13 @@ import java.util.function.UnaryOperator;
  * advances the time.
  */
 public class SimulatedNodes implements AutoCloseable {
+    private static final String WITNESS = "mpreg.cluster.witness";
+
     private final SimulatedNetwork network;
+    private final SimulatedDatabase database;
+    private final Map<String, SimulatedDatabase> otherDatabases = new HashMap<>();
     private final Path data;
-    private final UnaryOperator<NodeSettings> change;
+
     private final Map<String, LocalNode> nodes = new LinkedHashMap<>();
     private final Map<String, HeapDisk> registries = new HashMap<>();
     private final Set<String> running = new TreeSet<>();
@@ -49,6 +57,8 @@ public class SimulatedNodes implements AutoCloseable {
     private final Map<String, Duration> clockOffsets = new HashMap<>();
     private final Random crashes;
     private NodeDisks disks;
+    private UnaryOperator<NodeSettings> change;
+    private BooleanSupplier hasWitness = () -> false;
     private Function<String, Optional<NodeStores>> stores = id -> Optional.empty();
 
     public SimulatedNodes(long seed, Path data) {
@@ -57,6 +67,7 @@ public class SimulatedNodes implements AutoCloseable {
 
     public SimulatedNodes(long seed, Path data, UnaryOperator<NodeSettings> change) {
         this.network = new SimulatedNetwork(seed);
+        this.database = new SimulatedDatabase(seed, network.time());
         this.data = data;
         this.change = change;
         this.crashes = new Random(seed);
@@ -64,7 +75,9 @@ public class SimulatedNodes implements AutoCloseable {
 
     /** Creates a cluster from configuration keys, on disks that survive a restart. */
     public SimulatedNodes(long seed, Map<String, String> keys, NodeDisks disks) {
-        this(seed, Path.of("unused"), ConfigKeys.settings(keys));
+        this(seed, Path.of("unused"));
+        hasWitness = () -> keys.containsKey(WITNESS);
+        change = preset -> ConfigKeys.settings(withWitnessAsChosen(keys)).apply(preset);
         this.disks = disks;
         stores =
                 id ->
@@ -72,6 +85,88 @@ public class SimulatedNodes implements AutoCloseable {
                                 new NodeStores(
                                         disks.openQueues(id, platform(id)),
                                         Optional.of(disks.openReplicas(id))));
+    }
+
+    private Map<String, String> withWitnessAsChosen(Map<String, String> keys) {
+        Map<String, String> all = new HashMap<>(keys);
+        all.compute(WITNESS, (key, given) -> hasWitness.getAsBoolean() ? "jdbc/lab" : null);
+        return all;
+    }
+
+    /**
+     * Gives the nodes that start from now on the database, or none. Only nodes that are configured
+     * by keys get {@code replicas=auto} with it.
+     */
+    public SimulatedNodes witness(boolean given) {
+        hasWitness = () -> given;
+        return this;
+    }
+
+    public SimulatedDatabase database() {
+        return database;
+    }
+
+    /** Gives a node another database, from its next start on. */
+    public void database(String id, SimulatedDatabase other) {
+        otherDatabases.put(id, other);
+    }
+
+    /** Starts a and b with a witness, and waits until either could take over. */
+    public SimulatedNodes formPair() {
+        network.seeds("a", "b");
+        return witness(true).start("a", "b").awaitPair();
+    }
+
+    /** Advances the time, by two minutes at most, until the pair is whole. */
+    public SimulatedNodes awaitPair() {
+        for (int millis = 0; millis < 120_000 && !isPairWhole(); millis += 100) {
+            pass(100);
+        }
+        assertThat(isPairWhole())
+                .as(() -> "a whole pair: " + running.stream().map(this::vote).toList())
+                .isTrue();
+        return this;
+    }
+
+    /** Returns whether two nodes run, and each knows that both could take over. */
+    public boolean isPairWhole() {
+        return running.size() == 2
+                && running.stream()
+                        .allMatch(
+                                id ->
+                                        vote(id).nodes().stream()
+                                                        .filter(
+                                                                one ->
+                                                                        one.condition()
+                                                                                == VoteStatus
+                                                                                        .Condition
+                                                                                        .READY)
+                                                        .map(VoteStatus.Node::node)
+                                                        .toList()
+                                                        .containsAll(running)
+                                                && node(id).registry()
+                                                        .orElseThrow()
+                                                        .status()
+                                                        .current());
+    }
+
+    public VoteStatus vote(String id) {
+        return node(id).cluster().orElseThrow().witness().status();
+    }
+
+    /**
+     * Copies the disks of a node, and returns the action that puts them back while it does not run.
+     */
+    public Runnable copyFolder(String id) {
+        HeapDisk registry = registryDisk(id).afterCrash(disks().random);
+        HeapDisk replicas = disks.replicas.get(id).afterCrash(disks.random);
+        Optional<HeapQueueDisk> queues =
+                Optional.ofNullable(disks.queues.get(id)).map(HeapQueueDisk::copy);
+        return () -> {
+            registries.put(id, registry);
+            disks.replicas.put(id, replicas);
+            queues.ifPresent(copy -> disks.queues.put(id, copy));
+        };
     }
 
     /** Gives the nodes that start from now on empty stores on the heap: no files and no threads. */
@@ -180,7 +275,13 @@ public class SimulatedNodes implements AutoCloseable {
                                                         given.queues(),
                                                         given.replicas(),
                                                         Optional.of(registryDisk(id)))),
-                        Optional.of(group)));
+                        Optional.of(group),
+                        hasWitness.getAsBoolean()
+                                ? Optional.of(
+                                        otherDatabases
+                                                .getOrDefault(id, database)
+                                                .table(id, platform(id).timers()))
+                                : Optional.empty()));
         running.add(id);
         return node(id);
     }
