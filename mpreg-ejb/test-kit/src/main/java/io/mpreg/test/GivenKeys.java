@@ -25,7 +25,7 @@ final class GivenKeys {
     /** The keys of a cluster that need no real network. */
     private static final Pattern SIMULATED =
             Pattern.compile(
-                    "mpreg\\.cluster\\.(gossip-.*|anti-entropy-interval|lane-bytes|max-interests|without-majority)");
+                    "mpreg\\.cluster\\.(gossip-.*|anti-entropy-interval|lane-bytes|max-interests|without-majority|witness)");
 
     private final Map<String, String> given;
     private final Map<String, String> keys;

@@ -4,14 +4,18 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.cluster.ThreadedGroup;
+import io.mpreg.engine.cluster.spi.VoteStatus;
 import io.mpreg.engine.definitions.StartImport;
 import io.mpreg.engine.journal.HeapFolder;
 import io.mpreg.engine.journal.HeapJournal;
 import io.mpreg.engine.node.LocalNode;
+import io.mpreg.engine.system.NodeStores;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.engine.witness.SimulatedDatabase;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,6 +45,7 @@ final class NodeProcess {
             VirtualPlatform shared,
             SimulatedGroup member,
             HeapFolder disk,
+            SimulatedDatabase database,
             GivenKeys keys,
             OpenFailures failures) {
         this.shared = shared;
@@ -51,12 +56,16 @@ final class NodeProcess {
                 new Platform(shared.time(), this::schedule, this::execute, ObservedWorkers::daemon);
         NodeConfiguration read = keys.configuration();
         group = new ThreadedGroup(member, platform, future -> shared.finishWork(future::isDone));
+        NodeStores stores = HeapJournal.stores(disk, read.node().journal(), platform);
         LocalNode started =
-                LocalNode.start(
-                        read.node(),
-                        platform,
-                        HeapJournal.stores(disk, read.node().journal(), platform),
-                        group);
+                read.fabric().witness().isPresent()
+                        ? LocalNode.start(
+                                read.node(),
+                                platform,
+                                stores,
+                                group,
+                                database.table(member.self().node(), platform.timers()))
+                        : LocalNode.start(read.node(), platform, stores, group);
         node = started;
         watch = new HandlerWatch(node, failures, shared::now, codec.edition());
         client = watch.watched().client("test", codec);
@@ -145,6 +154,13 @@ final class NodeProcess {
     boolean isReady(int voters) {
         var status = node.registry().orElseThrow().status();
         return node.isReady() && status.current() && status.voters().size() >= voters;
+    }
+
+    /** Returns whether either of two nodes could take over, or they have no witness. */
+    boolean isWholePair() {
+        List<VoteStatus.Node> both = node.cluster().orElseThrow().witness().status().nodes();
+        return both.size() != 1
+                && both.stream().allMatch(one -> one.condition() == VoteStatus.Condition.READY);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.journal.HeapFolder;
 import io.mpreg.engine.system.OpenParts;
 import io.mpreg.engine.time.Scheduler;
+import io.mpreg.engine.witness.SimulatedDatabase;
 import java.lang.annotation.Annotation;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +28,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
  *     cluster.client().queues().send("parcels", 17);
  * }
  * }</pre>
+ *
+ * <p>Two nodes with {@code mpreg.cluster.witness} share a simulated database, whatever data source
+ * the key names.
  *
  * <p><b>Threads.</b> The thread that starts a cluster drives and closes it. Clients are
  * thread-safe.
@@ -48,6 +52,7 @@ public final class TestCluster implements AutoCloseable {
                     0,
                     platform.time(),
                     new Scheduler(platform.platform().workers(), platform.platform(), () -> false));
+    private final SimulatedDatabase database = new SimulatedDatabase(0, platform.time());
     private final OpenFailures failures = new OpenFailures();
     private final List<ClusterNode> nodes = new CopyOnWriteArrayList<>();
     private final List<NodeProcess> processes = new ArrayList<>();
@@ -101,7 +106,8 @@ public final class TestCluster implements AutoCloseable {
 
     NodeProcess launch(String id, HeapFolder disk) {
         NodeProcess process =
-                new NodeProcess(platform, network.group(id), disk, keys.ofMember(id), failures);
+                new NodeProcess(
+                        platform, network.group(id), disk, database, keys.ofMember(id), failures);
         processes.add(process);
         return process;
     }
@@ -112,6 +118,7 @@ public final class TestCluster implements AutoCloseable {
      */
     boolean awaitReady() {
         int voters = running().size() >= 5 ? 5 : running().size() >= 3 ? 3 : 1;
+        boolean pair = nodes.size() == 2 && running().size() == 2;
         Instant limit = now().plus(LONGEST_JOIN);
         return platform.advanceUntil(
                 STEP,
@@ -119,7 +126,10 @@ public final class TestCluster implements AutoCloseable {
                 () ->
                         processes.stream()
                                 .filter(NodeProcess::isRunning)
-                                .allMatch(process -> process.isReady(voters)));
+                                .allMatch(
+                                        process ->
+                                                process.isReady(voters)
+                                                        && (!pair || process.isWholePair())));
     }
 
     /** Prepares for the loss of a node. */
