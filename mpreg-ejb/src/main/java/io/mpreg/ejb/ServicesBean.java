@@ -17,9 +17,12 @@ import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.system.NodeServices;
 import io.mpreg.engine.system.OpenParts;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.witness.VoteTable;
 import io.mpreg.executor.ServerPlatform;
 import io.mpreg.jmx.MissingLibraries;
 import io.mpreg.jmx.ShutdownLog;
+import io.mpreg.network.database.JdbcVoteTable;
+import io.mpreg.network.database.NamedDataSource;
 import io.mpreg.network.fabric.Fabric;
 import io.mpreg.network.fabric.FabricSettings;
 import jakarta.annotation.PostConstruct;
@@ -39,6 +42,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.logging.LogManager;
+import javax.naming.InitialContext;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
@@ -109,6 +113,12 @@ public class ServicesBean {
         // TransportBean opens the ports. They close here, after the systems have said goodbye.
         parts.onClose(tcp::shut);
         Optional<Fabric> fabric = fabric(configuration, server.platform()).map(parts::add);
+        Optional<VoteTable> witness =
+                configuration
+                        .fabric()
+                        .witness()
+                        .map(name -> new NamedDataSource(name, InitialContext::doLookup))
+                        .map(named -> parts.add(new JdbcVoteTable(named, server.platform())));
         parts.onClose(members::shut);
         parts.onClose(gateways::shut);
         try {
@@ -117,7 +127,8 @@ public class ServicesBean {
                             storage.open(
                                     configuration.node(),
                                     server.platform(),
-                                    fabric.map(Fabric::group)));
+                                    fabric.map(Fabric::group),
+                                    witness));
             return new Opened(source, configuration, server, fabric, shared, parts);
         } catch (StorageInUseException e) {
             throw e.problem();

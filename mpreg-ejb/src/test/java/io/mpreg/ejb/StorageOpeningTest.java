@@ -31,6 +31,7 @@ class StorageOpeningTest {
                 .open(
                         NodeSettings.defaults(new NodeIdentity("a", "lab"), data),
                         new Platform(time, time, Runnable::run, Thread::new),
+                        Optional.empty(),
                         Optional.empty());
     }
 

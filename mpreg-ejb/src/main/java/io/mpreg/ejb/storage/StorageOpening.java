@@ -7,6 +7,7 @@ import io.mpreg.engine.journal.Journal;
 import io.mpreg.engine.system.NodeServices;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.witness.VoteTable;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -29,12 +30,16 @@ public class StorageOpening {
      * @throws io.mpreg.api.MpregException for any other failure, which is not retried
      */
     @Retry(retryOn = StorageInUseException.class, maxRetries = 20, delay = 500, jitter = 100)
-    public NodeServices open(NodeSettings settings, Platform platform, Optional<Group> group)
+    public NodeServices open(
+            NodeSettings settings,
+            Platform platform,
+            Optional<Group> group,
+            Optional<VoteTable> witness)
             throws StorageInUseException {
         try {
             // The systems open their journals one by one, and only this first step is repeated.
             Journal.checkNoneOpen(settings.data());
-            return NodeServices.open(settings, platform, Optional.empty(), group);
+            return NodeServices.open(settings, platform, Optional.empty(), group, witness);
         } catch (MpregStorageException e) {
             if (e.code() != ErrorCode.STORAGE_LOCKED) {
                 throw e;
