@@ -259,6 +259,41 @@ class MainTest extends ScriptedNode {
     }
 
     @Test
+    void aPairWithoutFailoverIsToldOnceAndStillPassesTheCheck() {
+        String node = "{'possible':false,'reason':'add a third node'}";
+        replies.addAll(
+                List.of(
+                        "{'status':'HEALTHY'}",
+                        "{'items':[]}",
+                        "{'totals':{}}",
+                        "{'takeover':[" + node + "," + node + "]}",
+                        "{'items':[{},{}]}"));
+        Result result = run("check");
+        assertThat(result.exit()).isZero();
+        assertThat(result.out()).startsWith("MPREG OK").hasLineCount(1);
+        assertThat(result.err().lines()).containsExactly("No failover: add a third node.");
+    }
+
+    @Test
+    void aPairWithAWitnessIsToldWhoCouldTakeOverAndWhatHasOneCopy() {
+        String registry =
+                "{'voters':['a','b','(database)'],'takeover':[{'node':'a','possible':true}]}";
+        replies.addAll(
+                List.of(
+                        "{'status':'HEALTHY'}",
+                        "{'items':[]}",
+                        "{'totals':{}}",
+                        registry,
+                        "{'items':[{'queue':'mail'}]}",
+                        "{'items':[]}",
+                        registry));
+        assertThat(run("check").err())
+                .contains("Node 'a' could take over.", "One copy only: mail.");
+        assertThat(run("cluster", "registry").out())
+                .contains("a, b, (database)", "Node 'a' could take over.");
+    }
+
+    @Test
     void aWarningDoesNotHideTheReasonOfACriticalCheck() {
         replies.add("{'status':'CRITICAL','reasons':['a: calls fail']}");
         replies.add("{'items':[{'severity':'WARNING','message':'old mail'}]}");

@@ -44,6 +44,11 @@ public final class ClusterCommands extends BaseCommand {
                 new Table()
                         .texts("node", "state", "index")
                         .lines(registry.rows("nodes"), terminal.width()));
+        List<String> pair = FailoverNotes.ofPair(registry);
+        if (!pair.isEmpty()) {
+            lines.add("");
+            lines.addAll(pair);
+        }
         terminal.result(registry, lines);
     }
 

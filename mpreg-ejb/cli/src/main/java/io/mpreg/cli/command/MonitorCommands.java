@@ -174,7 +174,7 @@ public final class MonitorCommands extends BaseCommand {
                                 state,
                                 state == CheckState.OK ? "all healthy" : reasons(health, alerts),
                                 figures);
-                SingleCopies.note(rest()).ifPresent(terminal::note);
+                FailoverNotes.of(rest()).forEach(terminal::note);
                 if (listed != null) {
                     terminal.table(listed, ReceiverCommands.columns());
                 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * The note of {@code mpreg check} on the queues that one disk holds, although the cluster could
- * keep three copies.
+ * keep more copies.
  */
 final class SingleCopies {
     private static final int MAX_LISTED = 1_000;
@@ -21,9 +21,9 @@ final class SingleCopies {
     private SingleCopies() {}
 
     /** Returns the note; empty if there is nothing to say, or the user may not see it. */
-    static Optional<String> note(RestClient rest) {
+    static Optional<String> note(RestClient rest, boolean hasWitness) {
         try {
-            return rest.list("nodes", Row.of(), 3).rows("items").size() < 3
+            return !hasWitness && rest.list("nodes", Row.of(), 3).rows("items").size() < 3
                     ? Optional.empty()
                     : note(
                             rest.list("queues", Row.of(), MAX_LISTED).rows("items"),
@@ -51,7 +51,7 @@ final class SingleCopies {
                         "One copy only: "
                                 + single.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
                                 + (single.size() > MAX_NAMED ? " and more" : "")
-                                + ". With mpreg.queue.replicas=auto, durable queues get three.");
+                                + ". With mpreg.queue.replicas=auto, durable queues get replicas.");
     }
 
     /* Each node has some queues for itself, which matter only while they hold something. */

@@ -24,6 +24,7 @@ import io.mpreg.engine.registry.member.Retirement;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.DefinitionKind;
 import io.mpreg.engine.registry.spi.IdReview;
+import io.mpreg.engine.registry.spi.PairNode;
 import io.mpreg.engine.registry.spi.RegistrySettings;
 import io.mpreg.engine.registry.spi.RegistryStatus;
 import io.mpreg.engine.registry.spi.SharedRegistry;
@@ -410,7 +411,8 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
                 currency.obstacle(),
                 nodes,
                 cluster.releaseGate().level().toString(),
-                cluster.releaseGate().nodesBelow(ReleaseLevel.CURRENT));
+                cluster.releaseGate().nodesBelow(ReleaseLevel.CURRENT),
+                PairNode.of(nodes, currency.quorum(), cluster.witness().status()));
     }
 
     /** Returns the status of the journal, if it is open. */

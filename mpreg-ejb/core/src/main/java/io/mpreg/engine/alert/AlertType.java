@@ -137,6 +137,11 @@ public enum AlertType {
             "Node '{subject}' has been kept out of its cluster for {value}, because another node has its id"),
     /** The time that a release level has kept a running node apart from this one. */
     NODE_REFUSED("node", Unit.SECONDS, 10, 60, "Node '{subject}' has been refused for {value}"),
+    /**
+     * The state of a pair with a witness: 1 if a node has been unable to take over for a minute, or
+     * for 10 s because of its database or disk; 2 if a split or an old folder keeps a node apart.
+     */
+    NO_FAILOVER("registry", Unit.COUNT, 1, 2, "Cluster '{subject}' has no failover"),
     /** The time that the node has had provisional definitions. */
     PROVISIONAL_DEFINITIONS(
             "node",

@@ -126,6 +126,11 @@ public enum Metric {
     NODE_ID_TAKEN(Type.GAUGE, "1 while another node has this node's id"),
     NODES_AWAY(Type.GAUGE, "Nodes that have left without an orderly stop"),
     REGISTRY_HAS_LEADER(Type.GAUGE, "1 while this node reaches a leader of the registry"),
+    /** Only in a pair with a witness. */
+    TAKEOVER_POSSIBLE(Type.GAUGE, "1 while this node could serve without its partner"),
+    /** Only in a pair with a witness. */
+    CASTING_VOTE(
+            Type.GAUGE, "1 while this node has the database's vote, and may confirm on one disk"),
     PROVISIONAL_DEFINITIONS(Type.GAUGE, "Definitions that only this node knows"),
     OWNERLESS_QUEUES(Type.GAUGE, "Queues that no member owns or leads"),
     LEADERLESS_GROUPS(Type.GAUGE, "Replica groups in use without a leader"),

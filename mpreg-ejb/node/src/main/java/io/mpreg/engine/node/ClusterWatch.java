@@ -2,6 +2,7 @@ package io.mpreg.engine.node;
 
 import io.mpreg.engine.alert.AlertType;
 import io.mpreg.engine.alert.Alerts;
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -45,6 +47,7 @@ final class ClusterWatch {
 
             systems.monitor().outage(watch::healthReasons);
             watch.feed(systems.monitor().alerts(), memberAlertLimit);
+            PairWatch.register(systems, systems.cluster().get());
         }
     }
 
@@ -55,6 +58,12 @@ final class ClusterWatch {
         return systems.sharedRegistry()
                 .map(ClusterRegistry::status)
                 .orElseGet(() -> statusAlone(systems.info().node()));
+    }
+
+    static Quorum quorum(Systems systems) {
+        return systems.cluster()
+                .map(cluster -> cluster.standing().quorum())
+                .orElseGet(() -> Quorum.of(Set.of(systems.info().node())));
     }
 
     private static RegistryStatus statusAlone(String self) {
@@ -69,6 +78,7 @@ final class ClusterWatch {
                 "",
                 List.of(node),
                 ReleaseLevel.CURRENT.toString(),
+                List.of(),
                 List.of());
     }
 

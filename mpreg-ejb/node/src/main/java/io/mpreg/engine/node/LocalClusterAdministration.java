@@ -4,8 +4,11 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.replica.ReplicaGroup;
+import io.mpreg.engine.cluster.spi.Quorum;
+import io.mpreg.engine.cluster.spi.VoteStatus.Condition;
 import io.mpreg.engine.consensus.spi.LostGroup;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.registry.spi.PairNode;
 import io.mpreg.engine.registry.spi.RegistryStatus;
 import io.mpreg.engine.registry.spi.RegistryStatus.State;
 import io.mpreg.engine.session.spi.ClusterAdministration;
@@ -100,7 +103,21 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
         if (!states.containsKey(node)) {
             throw MpregRequestException.notFound("node", node);
         }
+        Optional<PairNode> own =
+                status.takeover().stream().filter(one -> one.node().equals(node)).findAny();
+        if (own.filter(one -> one.is(Condition.OVERRULED, Condition.OUTDATED)).isPresent()) {
+            // It serves nobody, and its repair begins with a stop.
+            return List.of();
+        }
+        Quorum quorum = ClusterWatch.quorum(systems);
         List<String> reasons = new ArrayList<>();
+        List<PairNode> partners =
+                status.takeover().stream().filter(one -> !one.node().equals(node)).toList();
+        if (quorum.isSeated()
+                && own.isPresent()
+                && partners.stream().noneMatch(PairNode::possible)) {
+            reasons.add("no other node could take over: " + PairWatch.reasons(partners));
+        }
         if (status.leader().isEmpty()) {
             reasons.add("the registry has no leader; " + WITHOUT_LEADER);
         } else {
@@ -115,28 +132,32 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
                 }
             }
         }
-        long otherVoters =
+        List<String> otherVoters =
                 status.voters().stream()
                         .filter(voter -> !voter.equals(node) && states.get(voter) == State.CURRENT)
-                        .count();
+                        .toList();
         if (reasons.isEmpty()
+                && !quorum.isSeated()
                 && (states.get(node) == State.STOPPING
                         || (status.voters().size() == 3
                                 && systems.sharedRegistry().orElseThrow().expectsVoter()))
                 && status.voters().contains(node)
-                && otherVoters <= status.voters().size() / 2) {
+                && !quorum.isMajority(otherVoters, status.voters())) {
             reasons.add(
                     "the registry still needs its vote; "
                             + remedy(status.voters(), states, "forget them"));
         }
         for (ReplicaGroup group : systems.replicas().inUse()) {
+            // The seat is among them, because the partner would have its vote.
             List<String> others =
                     group.nodes().stream()
                             .filter(other -> !other.equals(node) && !group.behind().contains(other))
                             .toList();
             if (group.leader().isEmpty()) {
                 reasons.add("group " + group.id() + " has no leader; " + WITHOUT_LEADER);
-            } else if (group.nodes().contains(node) && others.size() <= group.nodes().size() / 2) {
+            } else if (group.nodes().contains(node)
+                    && !quorum.isMajority(others, group.nodes())
+                    && (others.isEmpty() || !systems.replicas().outlastsStop(group.id()))) {
                 reasons.add(
                         "group "
                                 + group.id()
@@ -153,7 +174,7 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
 
     private static String remedy(List<String> nodes, Map<String, State> states, String ifGone) {
         List<String> absent =
-                nodes.stream()
+                Quorum.withoutSeat(nodes).stream()
                         .filter(
                                 node ->
                                         Set.of(State.AWAY, State.STOPPED)

@@ -68,6 +68,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     private final Systems systems;
     private final Sessions sessions;
     private final NodeDeparture departure;
+    private final PairRestart restart;
     private final ApplicationCleanup cleanup;
     private volatile boolean stopping;
 
@@ -103,7 +104,8 @@ public final class LocalNode implements MpregNode, AutoCloseable {
                         systems.monitor(),
                         systems.memory(),
                         this::sessionClient);
-        this.departure = new NodeDeparture(systems, sessions);
+        this.restart = new PairRestart(systems);
+        this.departure = new NodeDeparture(systems, sessions, restart);
         SystemMetrics.register(systems, sessions);
         ClusterWatch.register(systems, settings.monitor().alerts().forgetMembers());
         systems.cluster().ifPresent(sessions::join);
@@ -273,13 +275,14 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     /**
      * Returns whether the node has been current since its start, or serves without that by its
      * policy. A node whose id is taken, that lacks a configured binding, or that drains, is not
-     * ready.
+     * ready. Nor is a node of a pair that still depends on its partner.
      */
     public boolean isReady() {
         return registry().map(ClusterRegistry::isReady).orElse(true)
                 && !ClusterWatch.isIdTaken(systems)
                 && cluster().flatMap(one -> one.witness().overruling()).isEmpty()
                 && systems.replicas().isFilled()
+                && restart.hasReturned()
                 && !departure.isDraining()
                 && !declarations().awaitsImport()
                 && systems.queues().hasDeclaredBindings();
@@ -367,6 +370,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
      */
     @Override
     public void close() {
+        departure.beginStop();
         systems.queues().beginStop();
         stopping = true;
         // Other clusters keep their messages, instead of sending them to departing subscribers.

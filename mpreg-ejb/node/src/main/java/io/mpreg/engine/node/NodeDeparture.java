@@ -36,6 +36,7 @@ public final class NodeDeparture {
 
     private final Systems systems;
     private final Sessions sessions;
+    private final PairRestart restart;
 
     // Guarded by this.
     private boolean serverLeaves;
@@ -69,18 +70,30 @@ public final class NodeDeparture {
             long workflows,
             long transactions) {}
 
-    NodeDeparture(Systems systems, Sessions sessions) {
+    NodeDeparture(Systems systems, Sessions sessions, PairRestart restart) {
         this.systems = systems;
         this.sessions = sessions;
+        this.restart = restart;
     }
 
     /** Moves all away because the server stops or pauses. It blocks for a bounded time. */
     void leave() {
+        beginStop();
         synchronized (this) {
-            serverLeaves = true;
             handOvers++;
         }
         moveAway(true);
+    }
+
+    /** Gives the partner in a pair a bounded time to catch up, once for each stop. */
+    void beginStop() {
+        synchronized (this) {
+            if (serverLeaves) {
+                return;
+            }
+            serverLeaves = true;
+        }
+        restart.awaitPartner();
     }
 
     /** Undoes {@link #leave}. */

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param nodes all nodes that the cluster knows, by id
  * @param level the cluster's release level
  * @param heldBackBy the nodes, running or not, that keep the level below this node's release
+ * @param takeover the nodes of a pair; none in another cluster
  */
 public record RegistryStatus(
         String id,
@@ -25,7 +26,8 @@ public record RegistryStatus(
         String obstacle,
         List<Node> nodes,
         String level,
-        List<String> heldBackBy) {
+        List<String> heldBackBy,
+        List<PairNode> takeover) {
     /** The states of a node. */
     public enum State {
         /** It is a member, and holds a lease. */

@@ -3,6 +3,7 @@ package io.mpreg.engine.session.spi;
 import static io.mpreg.wire.form.FieldTypes.FLAG;
 import static io.mpreg.wire.form.FieldTypes.TEXT;
 
+import io.mpreg.engine.registry.spi.PairNode;
 import io.mpreg.engine.registry.spi.RegistryStatus;
 import io.mpreg.engine.session.spi.ClusterAdministration.Forgotten;
 import io.mpreg.engine.session.spi.ClusterAdministration.Recovered;
@@ -56,6 +57,13 @@ public final class ClusterForms {
                     Form.builder(RegistryStatus.class)
                             .rename("id", "registry")
                             .omitPreset("obstacle")
+                            .as(
+                                    "takeover",
+                                    Form.builder(PairNode.class)
+                                            .omitPreset("reason")
+                                            .build()
+                                            .list())
+                            .omitPreset("takeover")
                             .build());
 
     public static final Operation<String, Forgotten> FORGET =

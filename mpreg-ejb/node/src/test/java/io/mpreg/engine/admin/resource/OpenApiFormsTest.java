@@ -11,6 +11,7 @@ import io.mpreg.api.stream.StreamInfo;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.admin.Administration;
 import io.mpreg.engine.admin.inquiry.Curves;
+import io.mpreg.engine.registry.spi.PairNode;
 import io.mpreg.engine.registry.spi.RegistryStatus;
 import io.mpreg.engine.session.queue.SendOperations;
 import io.mpreg.engine.session.spi.ClusterAdministration.Recovered;
@@ -97,6 +98,7 @@ class OpenApiFormsTest {
                 arguments("StepCall", Form.of(WorkflowStatus.Call.class).names()),
                 arguments("Registry", ClusterForms.REGISTRY.reply().names()),
                 arguments("RegistryNode", Form.of(RegistryStatus.Node.class).names()),
+                arguments("PairNode", Form.of(PairNode.class).names()),
                 arguments("Forgotten", ClusterForms.FORGET.reply().names()),
                 arguments("Recovery", ClusterForms.RECOVER.reply().names()),
                 arguments("LostRegistry", Form.of(Recovered.Registry.class).names()),
