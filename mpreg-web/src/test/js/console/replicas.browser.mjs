@@ -117,3 +117,25 @@ test("a cluster shows its groups, and its nodes are drained, replaced and forgot
   await dialog.waitFor({ state: "detached" });
   assert.ok(asked.includes("DELETE nodes/n2/drain"));
 });
+
+test("a pair shows which node could take over, and why the other could not", async (t) => {
+  const json = {
+    leader: "n1",
+    voters: ["n1", "n2", "(database)"],
+    index: 7,
+    nodes: ["n1", "n2"].map((node) => ({ node, state: "CURRENT", index: 7 })),
+    takeover: [
+      { node: "n1", possible: true, condition: "CASTING" },
+      { node: "n2", possible: false, condition: "DATABASE_AWAY", reason: `node 'n2' cannot use the database: ${MARKUP}` },
+    ],
+  };
+  const address = /api\/v1\/cluster\/registry/;
+  await page.route(address, (route) => route.fulfill({ json }));
+  t.after(() => page.unroute(address));
+  await visit("queues");
+  await visit("cluster");
+  await see("has taken over", row("n1"));
+  await see("No failover: node 'n2' cannot use the database");
+  await see("The database has the third vote");
+  await photograph("cluster-pair");
+});

@@ -12,6 +12,7 @@ import { DeadLetters } from "./dead-letters.js";
 import { Messages } from "./messages.js";
 import { definitionActions, pendingReplicas } from "./queue-settings.js";
 import { headersField, moveBacklog, parseHeaders, repairs, tryNow, Why } from "./repairs.js";
+import { SEAT } from "./replicas.js";
 import { Groups, groupName, isStream, RetainedMessages, retained, StreamCards } from "./stream.js";
 
 /** The queue of a name or a function has the node's retries, whatever its own settings say. */
@@ -65,7 +66,7 @@ function toolbar(data, address) {
       ${paused && html`<b class="warn">paused</b> · `}
       ${data.throttled && "held back by its limits · "}
       ${isStream(data) && "stream "}
-      ${data.replicas.length > 1 ? `replicated on ${list(data.replicas)}; ${data.node} leads` : `on ${data.node}`}
+      ${data.replicas.length > 1 ? `replicated on ${list(data.replicas.filter((node) => node !== SEAT))}; ${data.node} leads` : `on ${data.node}`}
       ${data.bindings.length > 0 && ` · bound to ${list(data.bindings)}`}
     </span>
   </p>`;

@@ -37,15 +37,33 @@ export const Groups = ({ me }) => html`<${List} title="Replica groups" from="rep
     })
   }<//>`;
 
-function registry({ leader, voters, nodes, index, obstacle, level, heldBackBy = [] }) {
+/** The voter that stands for the witness of a pair. It is no node, and stores nothing. */
+export const SEAT = "(database)";
+
+function ability({ possible, condition }) {
+  if (!possible) return html`<b class="warn">no</b>`;
+  return condition === "CASTING" ? "has taken over" : "yes";
+}
+
+function obstacles(takeover) {
+  const levels = takeover
+    .filter(({ possible }) => !possible)
+    .map(({ reason, condition }) => [reason, /^(OUTDATED|OVERRULED|SPLIT)$/.test(condition) ? "bad" : "warn"]);
+  return [...new Map(levels)].map(([reason, level]) => html`<${Notice} level=${level}>No failover: ${reason}.<//>`);
+}
+
+function registry({ leader, voters, nodes, index, obstacle, level, heldBackBy = [], takeover = [] }) {
   const latest = Math.max(index, ...nodes.map((node) => node.index));
   const columns = [
     text("Node", "node"),
     derived("Role", ({ node }) => (node === leader ? "leader" : voters.includes(node) ? "voter" : "copy")),
     text("State", "state", state),
+    ...(takeover.length > 0 ? [derived("Could take over", ({ node }) => takeover.filter((one) => one.node === node).map(ability))] : []),
     numeric("Changes behind", "index", (has) => has > 0 && `${latest - has}`),
   ];
   return html`${(obstacle || !leader) && html`<${Notice}>${obstacle || "The registry has no leader"}<//>`}
+    ${obstacles(takeover)}
+    ${voters.includes(SEAT) && html`<p>The database has the third vote, and stores no messages.</p>`}
     ${level && html`<p>Release level ${level}${heldBackBy.length > 0 && `, held back by ${list(heldBackBy)}`}</p>`}
     <${Table} columns=${columns} rows=${nodes} />`;
 }
