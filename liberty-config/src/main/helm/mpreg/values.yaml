@@ -13,10 +13,10 @@ image:
 fullnameOverride: ""
 clusterDomain: cluster.local
 
-# The number of nodes. Read "Scale" in the manual before you lower it.
+# The number of nodes. Read "Scale" in the manual before you lower it. Two fail over only with mpreg.cluster.witness in config.
 replicas: 3
 
-# Keys of docs/reference/configuration.md. From three nodes on, mpreg.queue.replicas is auto unless it is set here.
+# Keys of docs/reference/configuration.md. From three nodes on, or with a witness, mpreg.queue.replicas is auto unless it is set here.
 #   mpreg.queue.max-depth: 50000
 config: {}
 

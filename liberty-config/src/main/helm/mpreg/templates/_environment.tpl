@@ -10,7 +10,8 @@
 {{/* The variables that follow from the values, as entries of a container's env. */}}
 {{- define "mpreg.environment" -}}
 {{- $env := dict "MPREG_NODE_CLUSTER" (include "mpreg.name" .) -}}
-{{- if ge (int .Values.replicas) 3 }}{{ $_ := set $env "MPREG_QUEUE_REPLICAS" "auto" }}{{ end -}}
+{{- /* A witness implies auto, so growing to three nodes and back restarts no pod. */ -}}
+{{- if and (ge (int .Values.replicas) 3) (not (get .Values.config "mpreg.cluster.witness")) }}{{ $_ := set $env "MPREG_QUEUE_REPLICAS" "auto" }}{{ end -}}
 
 {{- $own := dict
       "MPREG_TRANSPORT_SECURED" "auth.enabled" "MPREG_USERS" "auth.users" "MPREG_TLS" "tls.enabled"

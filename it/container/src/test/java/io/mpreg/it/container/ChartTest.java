@@ -95,6 +95,15 @@ class ChartTest {
     }
 
     @Test
+    void aPairWithAWitnessGrowsToThreeWithoutRestartingItsPods() throws Exception {
+        String values = "{config: {mpreg.cluster.witness: jdbc/shop}, replicas: ";
+        Manifests pair = Manifests.read(rendered("mpreg", values + "2}"));
+        assertThat(variables(pair)).containsEntry("MPREG_CLUSTER_WITNESS", "jdbc/shop");
+        assertThat(set(Manifests.read(rendered("mpreg", values + "3}"))).getTemplate())
+                .isEqualTo(set(pair).getTemplate());
+    }
+
+    @Test
     void theDefaultsAreSecuredByGeneratedSecrets() throws Exception {
         assertThat(variables(usual))
                 .containsEntry("MPREG_TRANSPORT_SECURED", "true")
