@@ -118,7 +118,7 @@ public final class CastingVote implements Witness, AutoCloseable {
     }
 
     private long chooseSeat(StoredTurn stored) {
-        if (stored.overruled()) {
+        if (stored.overruled() || context.file().forced().overruled()) {
             return stored.seat();
         }
         long token = named;

@@ -121,7 +121,6 @@ final class VoteDriver {
         List<Member> others = peers.at(seat);
         others.forEach(one -> meet(peers.of(one).greeting()));
         if (casting) {
-            castAt = context.now();
             releaseOrAge();
         }
         cast(state.phase() == Phase.CASTING && isForced());
@@ -157,6 +156,9 @@ final class VoteDriver {
             return;
         }
         casting = on;
+        // The clock is read afterwards, so that a pause here cannot shorten the wait for the
+        // leases.
+        castAt = context.now();
         LOG.log(
                 Logger.Level.INFO,
                 "node {0} {1} the casting vote, at turn {2}",

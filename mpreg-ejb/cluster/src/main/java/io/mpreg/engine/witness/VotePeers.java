@@ -173,7 +173,7 @@ final class VotePeers {
                             "cannot store its turn; check the disk of its data folder: " + cause;
                     case CATCHING_UP -> "is catching up: " + cause + "; keep both nodes running";
                     case OUTDATED ->
-                            "has started from an old copy of its data folder, which lacks what it has confirmed alone. Start it with its latest folder. If that is lost, start it with an empty one while its partner serves, or else run 'mpreg cluster recover'";
+                            "has started from an old copy of its data folder, which lacks what it has confirmed alone. Start it with its latest folder. If that is lost, start it with an empty one while its partner serves, or else run 'mpreg cluster recover' on the node with the later data";
                     case OVERRULED ->
                             "is overruled: the database has forgotten a commit, and both nodes have served alone. It refuses service, and its data folder keeps what it has confirmed. Stop it, move that folder away, and start it again. To go on with its data instead, do that to its partner, and run 'mpreg cluster recover' on this node";
                     case SPLIT ->

@@ -208,6 +208,23 @@ class CastingVoteTest {
     }
 
     @Test
+    void aWinnerCastsOnlyOnceItsTurnIsOnTheDisk() {
+        pair.start();
+        b.kill();
+        pair.advance(1_400);
+        a.databaseAnswers = new CompletableFuture<>();
+        pair.advance(500);
+        a.diskFails = true;
+        a.databaseAnswers.complete(null);
+        pair.settle();
+        assertThat(a.sees(a).turn()).isEqualTo(1);
+        assertThat(a.vote.casts()).isFalse();
+        a.diskFails = false;
+        pair.settle();
+        assertThat(a.vote.casts()).isTrue();
+    }
+
+    @Test
     void aStoppingNodeMakesNoClaim() {
         pair.start();
         a.vote.stopping(true);
