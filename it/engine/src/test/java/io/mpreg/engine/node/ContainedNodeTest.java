@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes of a pair whose turn is wrong or lost, and the ways out that their messages name. */
 @Tag("slow")
@@ -189,6 +190,22 @@ class ContainedNodeTest {
         restart("b");
 
         expectFailoverTo("b", 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPartnerWithoutARegistryArmsTheWholeNodeAfterBothHaveCrashed(boolean wiped) {
+        lab.cutPower("a", "b");
+        if (wiped) {
+            lab.wipe("b");
+        } else {
+            lab.registryDisk("b").damage(lab.random);
+        }
+
+        restart("a");
+        restart("b");
+
+        expectFailoverTo("b", 1);
     }
 
     @Test

@@ -125,6 +125,11 @@ public final class CastingVote implements Witness, AutoCloseable {
         if (!keyed || token > 0) {
             return keyed ? token : 0;
         }
+        // After a crash of both, a node that has lost its registry must arm its partner. Only then
+        // can there be a leader that tells it the seat.
+        if (token == 0 && stored.turn() == 0 && cluster.standing().voters().isEmpty()) {
+            return peers.seatOfOthers();
+        }
         boolean needed =
                 token == UNTOLD
                         || stored.turn() == VoteState.REVOKED

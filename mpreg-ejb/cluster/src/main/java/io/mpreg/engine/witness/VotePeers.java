@@ -75,6 +75,15 @@ final class VotePeers {
                 .toList();
     }
 
+    /** Returns a seat on which another member votes; 0 for none. */
+    long seatOfOthers() {
+        return cluster.members().stream()
+                .filter(one -> !one.equals(cluster.self()))
+                .mapToLong(one -> of(one).greeting.seat())
+                .max()
+                .orElse(0);
+    }
+
     void announce(Notice notice) {
         Notice last = of(cluster.self());
         if (notice.equals(last)) {
