@@ -31,6 +31,16 @@ public record Database(String url, boolean validated) {
         return new Database(url, true);
     }
 
+    /** Returns the port of a database that runs as a server. */
+    public int port() {
+        return URI.create(url.substring(url.indexOf("//"))).getPort();
+    }
+
+    /** Returns this database as it is reached through another port. */
+    public Database atPort(int other) {
+        return new Database(url.replace(":" + port() + "/", ":" + other + "/"), validated);
+    }
+
     /** Returns an H2 database inside the server. It survives a restart if the node's data does. */
     static Database embedded(NodeSpec spec, String name) {
         Path folder =

@@ -164,6 +164,29 @@ public final class NodeProbe implements AutoCloseable {
                 : Optional.of(node + " is not current: " + registry.fields());
     }
 
+    /** Returns why one node of this node's pair could not take over now. */
+    public Optional<String> pairObstacle() {
+        Fields registry = registry();
+        return registry.objects("takeover").stream()
+                                .filter(
+                                        one ->
+                                                one.flag("possible")
+                                                        && one.text("condition").equals("READY"))
+                                .count()
+                        == 2
+                ? Optional.empty()
+                : Optional.of(node + " has no whole pair: " + registry.fields());
+    }
+
+    /** Returns whether the node serves without its partner, by the vote of the witness. */
+    public boolean hasTakenOver() {
+        return registry().objects("takeover").stream()
+                .anyMatch(
+                        one ->
+                                one.text("node").equals(node)
+                                        && one.text("condition", "").equals("CASTING"));
+    }
+
     /** Waits until each of the nodes has all of them in its view, and is current. */
     public static void awaitCluster(List<NodeSpec> specs) throws IOException, InterruptedException {
         Set<String> all = specs.stream().map(NodeSpec::node).collect(Collectors.toSet());

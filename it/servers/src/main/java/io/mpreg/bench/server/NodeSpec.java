@@ -41,6 +41,7 @@ public record NodeSpec(
             Pattern.compile("\\s*(?:\\w+://)?(?:(.*):)?\\s*([1-9]\\d{0,4})/?\\s*");
 
     public static final String SECURED = "mpreg.transport.secured";
+    public static final String WITNESS = "mpreg.cluster.witness";
 
     public NodeSpec {
         settings = Map.copyOf(settings);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** {@code it/run [start|stop]}. */
 public final class ServerCommand {
@@ -20,6 +21,7 @@ public final class ServerCommand {
     private static final int FIRST_PORT = 9080;
     private static final String DEPLOY = "--deploy";
     private static final String SESSIONS = "--sessions";
+    private static final String WITNESS = "--witness";
     private static final String CONFIGURE = "--configure";
 
     private ServerCommand() {}
@@ -34,7 +36,7 @@ public final class ServerCommand {
                     Options.parse(
                             args,
                             Set.of("--on", "--nodes", "--clusters", DEPLOY, CONFIGURE),
-                            Set.of("--secure", SESSIONS));
+                            Set.of("--secure", SESSIONS, WITNESS));
             Servers servers = new Servers(root);
             switch (String.join(" ", options.words())) {
                 case "", "start" -> start(servers, options, deployments(args));
@@ -88,6 +90,10 @@ public final class ServerCommand {
         boolean samples = archives.isEmpty();
         List<String> clusters = clusters(options.value("--clusters").orElse("a"));
         int nodes = nodes(options.value("--nodes").orElse("1"));
+        boolean witness = options.flags().contains(WITNESS);
+        if (witness && (nodes != 2 || clusters.size() > 1)) {
+            throw new UsageException(WITNESS + " is for one cluster with --nodes 2");
+        }
         Map<String, String> settings = new LinkedHashMap<>(options.settings());
         String data = settings.remove("data");
         int wanted = options.number("port", FIRST_PORT);
@@ -141,19 +147,25 @@ public final class ServerCommand {
                                             Application.ORDERS)
                                     : member.applications()));
         }
+        Function<NodeSpec, ServerSetup> setups =
+                spec ->
+                        samples
+                                ? ServerSetup.standard(spec).withSessions(sessions)
+                                : new ServerSetup(
+                                        Optional.empty(),
+                                        List.of(),
+                                        ServerSetup.Profile.STANDARD,
+                                        Optional.of(archives),
+                                        Optional.of(Database.embeddedDefault(spec)),
+                                        sessions);
         List<RunningNode> running =
-                servers.startClusters(
-                        specs,
-                        spec ->
-                                samples
-                                        ? ServerSetup.standard(spec).withSessions(sessions)
-                                        : new ServerSetup(
-                                                Optional.empty(),
-                                                List.of(),
-                                                ServerSetup.Profile.STANDARD,
-                                                Optional.of(archives),
-                                                Optional.of(Database.embeddedDefault(spec)),
-                                                sessions));
+                witness
+                        ? servers.startPair(
+                                specs,
+                                setups,
+                                (data == null ? servers.fresh("witness") : Path.of(data, "witness"))
+                                        .toAbsolutePath())
+                        : servers.startClusters(specs, setups);
         if (federated && !FederationSpecs.awaitPaths(specs)) {
             System.err.println(
                     "not all clusters reach each other; federation.status has the reasons");

@@ -39,6 +39,10 @@ public record ServerSetup(
                 sessions);
     }
 
+    public ServerSetup withDatabase(Database shared) {
+        return new ServerSetup(Optional.of(shared), wars, profile, jms, defaultDatabase, sessions);
+    }
+
     public ServerSetup withDefaultDatabase(Database shared) {
         return new ServerSetup(database, wars, profile, jms, Optional.of(shared), sessions);
     }

@@ -1,5 +1,6 @@
 package io.mpreg.bench.server;
 
+import io.mpreg.bench.Await;
 import io.mpreg.bench.server.Readiness.StartLog;
 import io.mpreg.bench.server.deploy.ConnectorJar;
 import io.mpreg.bench.server.deploy.Deployment;
@@ -74,6 +75,62 @@ public final class Servers {
     public List<RunningNode> startCluster(List<NodeSpec> specs)
             throws IOException, InterruptedException {
         return startCluster(specs, ServerSetup::standard);
+    }
+
+    /**
+     * Starts two servers that have a database as their witness, and waits until either could take
+     * over.
+     */
+    public List<RunningNode> startPair(List<NodeSpec> specs, Database witness)
+            throws IOException, InterruptedException {
+        return startPair(specs, ServerSetup::standard, witness);
+    }
+
+    /** Starts a pair with a database of its own, which {@link #stopAll} stops after the servers. */
+    List<RunningNode> startPair(
+            List<NodeSpec> specs, Function<NodeSpec, ServerSetup> setups, Path databaseFolder)
+            throws IOException, InterruptedException {
+        DatabaseProcess witness = DatabaseProcess.start(databaseFolder);
+        remember(witness.process());
+        System.err.println("the witness: " + witness.database().url());
+        List<RunningNode> nodes;
+        try {
+            nodes = startPair(specs, setups, witness.database());
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            RunningNode.stop(witness.process());
+            throw e;
+        } finally {
+            forget(witness.process().pid());
+        }
+        remember(witness.process());
+        return nodes;
+    }
+
+    private List<RunningNode> startPair(
+            List<NodeSpec> specs, Function<NodeSpec, ServerSetup> setups, Database witness)
+            throws IOException, InterruptedException {
+        List<NodeSpec> keyed =
+                specs.stream()
+                        .map(
+                                spec ->
+                                        ClusterSpecs.with(
+                                                spec,
+                                                Map.of(
+                                                        NodeSpec.WITNESS,
+                                                        spec.settings()
+                                                                .getOrDefault(
+                                                                        NodeSpec.WITNESS,
+                                                                        Database.JNDI_NAME))))
+                        .toList();
+        List<RunningNode> nodes =
+                startCluster(keyed, spec -> setups.apply(spec).withDatabase(witness));
+        try (NodeProbe probe = new NodeProbe(keyed.get(0))) {
+            Await.cleared(probe::pairObstacle);
+            return nodes;
+        } catch (RuntimeException e) {
+            discard(nodes);
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     private List<RunningNode> startCluster(
