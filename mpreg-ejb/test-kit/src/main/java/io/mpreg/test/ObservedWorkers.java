@@ -1,5 +1,7 @@
 package io.mpreg.test;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -31,6 +33,9 @@ final class ObservedWorkers implements Executor, AutoCloseable {
 
     /** The same for a wait with a timeout, which may be a sleep that stands for work. */
     private static final long TIMED_WAIT_NANOS = 2_000_000_000;
+
+    /** The longest chain of monitors that is followed, since a deadlock has no end. */
+    private static final int MAX_OWNERS = 16;
 
     private final ExecutorService threads = Executors.newCachedThreadPool(ObservedWorkers::daemon);
 
@@ -197,7 +202,7 @@ final class ObservedWorkers implements Executor, AutoCloseable {
             if (worker.getKey().equals(Thread.currentThread())) {
                 continue;
             }
-            Thread.State state = worker.getKey().getState();
+            Thread.State state = stateOf(worker.getKey());
             boolean timed = state == Thread.State.TIMED_WAITING;
             if ((state != Thread.State.WAITING && !timed) || isReleased(worker.getKey())) {
                 worker.setValue(now);
@@ -205,6 +210,27 @@ final class ObservedWorkers implements Executor, AutoCloseable {
             rest &= now - worker.getValue() > (timed ? TIMED_WAIT_NANOS : WAIT_NANOS);
         }
         return rest;
+    }
+
+    /* A thread that waits for a monitor is at work only while the owner of that monitor is. */
+    private Thread.State stateOf(Thread thread) {
+        Thread.State state = thread.getState();
+        long id = thread.getId();
+        for (int owners = 0;
+                state == Thread.State.BLOCKED && id > 0 && owners < MAX_OWNERS;
+                owners++) {
+            ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(id);
+            // An owner whose future is complete is still listed as waiting.
+            long owner = id;
+            if (info == null
+                    || lastSeenAtWork.keySet().stream()
+                            .anyMatch(one -> one.getId() == owner && isReleased(one))) {
+                return Thread.State.RUNNABLE;
+            }
+            state = info.getThreadState();
+            id = info.getLockOwnerId();
+        }
+        return state;
     }
 
     /* The state of a thread says WAITING until it runs again, although its future is complete. */
