@@ -194,6 +194,11 @@ final class InvalidationCoordinator implements RegionCoordinator {
     }
 
     @Override
+    public boolean catchUp(String peer) {
+        return Optional.ofNullable(shared).map(part -> part.catchUp(peer)).orElse(true);
+    }
+
+    @Override
     public void repair(String peer) {
         withShared(part -> part.repair(peer));
     }

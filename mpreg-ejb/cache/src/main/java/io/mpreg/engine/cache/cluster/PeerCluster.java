@@ -65,6 +65,22 @@ public final class PeerCluster implements CacheCluster {
         outbox.send(peer, inbox.digest());
     }
 
+    /** Tells all peers which writes this node holds. */
+    public void broadcastDigest() {
+        outbox.broadcast(inbox.digest());
+    }
+
+    /**
+     * Returns whether this node has all that a peer's latest digest names, and asks for the rest.
+     */
+    public boolean catchUp(String peer) {
+        boolean whole = true;
+        for (Region region : regions.all()) {
+            whole &= RegionCoordinator.of(region).catchUp(peer);
+        }
+        return whole;
+    }
+
     /** Sends the new lifetimes of entries to a peer that may have missed some. */
     public void repeatLifetimes(String peer) {
         regions.all().forEach(region -> RegionCoordinator.of(region).repeatLifetimes(peer));

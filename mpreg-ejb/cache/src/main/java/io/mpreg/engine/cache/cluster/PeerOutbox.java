@@ -77,6 +77,10 @@ public final class PeerOutbox {
         return peers.provisional();
     }
 
+    boolean yields(String peer) {
+        return peers.yields(peer);
+    }
+
     long time() {
         return peers.time();
     }

@@ -41,6 +41,11 @@ interface RegionCoordinator extends CacheCluster.RegionListener {
         return false;
     }
 
+    /** Does this region's part of {@link PeerCluster#catchUp}. */
+    default boolean catchUp(String peer) {
+        return true;
+    }
+
     /** Returns whether a starting node still lacks entries that its peers had when it met them. */
     default boolean isFetching() {
         return false;

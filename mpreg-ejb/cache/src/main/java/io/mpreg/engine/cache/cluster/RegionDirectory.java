@@ -1,5 +1,6 @@
 package io.mpreg.engine.cache.cluster;
 
+import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.cluster.protocol.DatedDefinition;
 import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
 import io.mpreg.engine.cache.operation.ChangeCause;
@@ -106,7 +107,8 @@ final class RegionDirectory {
                     cascade.removeRegion(gone.name(), ChangeCause.ofPeer(from));
                 }
             }
-            for (DatedDefinition received : message.present()) {
+            for (DatedDefinition sent : message.present()) {
+                DatedDefinition received = outbox.yields(from) ? supersede(sent) : sent;
                 if (enter(received)) {
                     reconcile(received.name(), from);
                     repeatEarly(received);
@@ -116,6 +118,40 @@ final class RegionDirectory {
         if (message.asks()) {
             sendAll(from, false);
         }
+    }
+
+    /**
+     * Returns the definition that takes the place of one from a partner that has missed a turn. If
+     * this node does not know that definition, it has restarted while it served alone. The
+     * partner's settings must then not empty a region with confirmed entries, and its entries,
+     * which may have been changed or removed since, must not return.
+     */
+    private synchronized DatedDefinition supersede(DatedDefinition theirs) {
+        DatedDefinition own = present.get(theirs.name());
+        if (removed.contains(theirs.confirmed())
+                || (own != null && own.confirmed().equals(theirs.confirmed()))) {
+            return theirs;
+        }
+        RegionSpec spec = theirs.definition().spec();
+        boolean rival = own != null && !own.definition().spec().equals(spec);
+        boolean merges =
+                theirs.provisional()
+                        || spec.mode() == RegionSpec.Mode.LOCAL
+                        || spec.withoutMajority() == RegionSpec.WithoutMajority.SERVE;
+        if (merges && !rival) {
+            return theirs;
+        }
+        DatedDefinition kept =
+                own != null
+                        ? own
+                        : new DatedDefinition(
+                                theirs.definition(), outbox.time(), outbox.self(), false);
+        if (theirs.definition().configured()) {
+            report(theirs.definition(), kept.definition());
+        }
+        removed.add(theirs.confirmed());
+        outbox.broadcast(new PeerMessage.Definitions(List.of(kept), List.of(theirs), false));
+        return kept;
     }
 
     synchronized void sendAll(String peer, boolean asks) {

@@ -19,7 +19,9 @@ import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.time.VectorClock;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -52,6 +54,12 @@ final class ReplicationCoordinator implements RegionCoordinator {
 
     /** Whether a peer has sent its entries once. */
     private boolean warm;
+
+    /** The progress of each peer by its latest digest. */
+    private final Map<String, VectorClock> reported = new HashMap<>();
+
+    /** The progress in the latest complete reply, which also names writers that are not tracked. */
+    private VectorClock transferred = VectorClock.ZERO;
 
     /** The latest rounds that were comparisons. */
     private final Deque<Long> comparisons = new ArrayDeque<>();
@@ -238,6 +246,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
             synchronized (progress) {
                 progress.answered(state.round(), state.held().retain(this::isTracked));
                 warm = true;
+                transferred = state.held();
                 if (outbox.isStarting()) {
                     firstCopy.fetched(from, state.held());
                 }
@@ -284,6 +293,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
             if (outbox.isStarting()) {
                 firstCopy.heard(from, theirs);
             }
+            reported.put(from, theirs);
             misses = sweeps.misses(from);
             gap = progress.heard(from, theirs.of(from));
             theirs.retain(this::isTracked)
@@ -363,6 +373,23 @@ final class ReplicationCoordinator implements RegionCoordinator {
     }
 
     @Override
+    public boolean catchUp(String peer) {
+        boolean whole;
+        boolean swept;
+        synchronized (progress) {
+            whole =
+                    progress.held()
+                            .merge(transferred.retain(writer -> !isTracked(writer)))
+                            .covers(reported.getOrDefault(peer, VectorClock.ZERO));
+            swept = !sweeps.misses(peer);
+        }
+        if (!whole && !transfer.isUnderWay()) {
+            ask(peer);
+        }
+        return whole && swept;
+    }
+
+    @Override
     public void detached() {
         keys.detached();
     }
@@ -374,6 +401,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
         synchronized (progress) {
             overdue = progress.overdue();
             mismatches.retain(outbox.others());
+            reported.keySet().retainAll(outbox.others());
         }
         if (!overdue.isEmpty()) {
             replica.lost(overdue);

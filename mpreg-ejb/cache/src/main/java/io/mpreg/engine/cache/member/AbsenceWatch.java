@@ -265,7 +265,7 @@ final class AbsenceWatch {
 
     private boolean hasCaughtUp() {
         int others = peers.others().size();
-        return others > 0
+        return (others > 0 || peers.cluster().witness().casts())
                 && others + 1 >= peers.cluster().members().size()
                 && ungreeted.isEmpty()
                 && !coordinators.isBehind();

@@ -93,6 +93,9 @@ public final class ClusterPeers implements CachePeers {
         /** The number up to which its broadcasts are applied; -1 between a gap and a greeting. */
         volatile long applied = -1;
 
+        /** Whether it has joined while this node casts, and has not greeted yet. */
+        volatile boolean yields = cluster.witness().casts();
+
         Peer(Member member, Listener listener) {
             this.id = member.toString();
             this.listener = listener;
@@ -124,6 +127,11 @@ public final class ClusterPeers implements CachePeers {
                 case PeerPacket.GREETED -> {
                     begun = packet.number();
                     applied = packet.number();
+                    if (yields) {
+                        // The regions that it has yielded are empty now, and need the digest again.
+                        yields = false;
+                        greet();
+                    }
                     listener.greeted(id);
                 }
                 default -> throw new IllegalArgumentException("kind " + packet.kind());
@@ -252,6 +260,12 @@ public final class ClusterPeers implements CachePeers {
     }
 
     @Override
+    public boolean yields(String id) {
+        Peer peer = peers.get(id);
+        return peer != null && peer.yields;
+    }
+
+    @Override
     public void send(String id, Payload message) {
         Peer peer = peers.get(id);
         if (peer != null) {
@@ -356,11 +370,12 @@ public final class ClusterPeers implements CachePeers {
 
     private boolean hasApplied(VectorClock counts) {
         return counts.counts().keySet().stream()
-                .allMatch(
-                        id -> {
-                            Peer peer = peers.get(id);
-                            return id.equals(self)
-                                    || (peer != null && peer.applied >= counts.of(id));
-                        });
+                .allMatch(id -> id.equals(self) || hasApplied(id, counts.of(id)));
+    }
+
+    /** Returns whether this node has applied a peer's broadcasts up to a number. */
+    boolean hasApplied(String id, long broadcast) {
+        Peer peer = peers.get(id);
+        return peer != null && peer.applied >= broadcast;
     }
 }

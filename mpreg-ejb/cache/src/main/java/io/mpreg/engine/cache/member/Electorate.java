@@ -4,13 +4,15 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cache.spi.CachePeers;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.cluster.spi.Standing;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
- * The nodes of which the cache needs a majority: the voters of the registry.
+ * The nodes of which the cache needs a majority: the voters of the registry, and its seat.
  *
  * <p>A node without that majority writes <em>provisionally</em>, with a rank. The lowest rank wins
  * a merge: that of the majority is 0, then come the nodes that have lost their peers, and last
@@ -42,27 +44,36 @@ final class Electorate {
     }
 
     boolean isMajority(Collection<String> ids) {
-        Set<String> voters = cluster.standing().voters();
-        return 2 * votes(ids, voters).size() > voters.size();
+        return cluster.standing()
+                .quorum()
+                .isMajority(ids.stream().map(CachePeers::node).collect(Collectors.toSet()));
     }
 
-    /** Returns whether the cluster has at most two nodes, apart from those stopped in order. */
+    boolean isSeated() {
+        return cluster.standing().quorum().isSeated();
+    }
+
+    /**
+     * Returns whether the cluster has no seat and at most two nodes, apart from those stopped in
+     * order.
+     */
     boolean isPair() {
         Standing standing = cluster.standing();
         int voters = standing.voters().size();
-        return cluster.members().size() + standing.missing().size() <= 2
+        return !isSeated()
+                && cluster.members().size() + standing.missing().size() <= 2
                 && (voters == 0 ? cluster.discovery().expected() : voters) <= 2;
     }
 
     /** Returns the failure of an operation whose nodes are no majority. */
     MpregException refusal(Collection<String> ids) {
-        Set<String> voters = new TreeSet<>(cluster.standing().voters());
+        Quorum quorum = cluster.standing().quorum();
         return MpregException.of(
                 ErrorCode.UNAVAILABLE,
                 "the nodes "
-                        + votes(ids, voters)
+                        + votes(ids, quorum.voters())
                         + " are no majority of "
-                        + voters
+                        + quorum.names()
                         + "; use another node, wait for the others, or use a region whose withoutMajority is SERVE");
     }
 

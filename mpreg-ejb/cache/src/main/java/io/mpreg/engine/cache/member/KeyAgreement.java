@@ -162,7 +162,11 @@ final class KeyAgreement<R> {
         try {
             admit(services.peers().all());
         } catch (MpregException minority) {
-            fail(minority);
+            if (services.majority().awaitsVote()) {
+                retry(minority);
+            } else {
+                fail(minority);
+            }
             return;
         }
         ClusterLeases.Lease lease = services.leases().acquire("change " + id, services.timeout());
@@ -253,6 +257,7 @@ final class KeyAgreement<R> {
     private boolean outlivesAPeer(List<String> nodes) {
         return nodes.size() > 1
                 && (services.peers().electorate().isMajority(nodes.subList(1, nodes.size()))
+                        || services.peers().electorate().isSeated()
                         || services.majority().servesAlone(region.spec().withoutMajority()));
     }
 
@@ -282,6 +287,7 @@ final class KeyAgreement<R> {
         return services.promises()
                 .confirm(
                         nodes,
+                        ballot.provisional() != 0,
                         new KeyPromises.Confirm(
                                 id, ballot.time(), applied.wrote(), next, applied.latest()))
                 .whenComplete(

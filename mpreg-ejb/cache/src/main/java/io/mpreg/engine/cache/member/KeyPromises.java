@@ -255,9 +255,11 @@ final class KeyPromises {
 
     /**
      * Waits for all nodes; fails unless a majority has kept its promise and has the write, if there
-     * is one. Nodes that are no majority must all agree.
+     * is one. Nodes that are no majority must all agree. A node that began as a majority by the
+     * casting vote must still cast, because its marks may lack a later write.
      */
-    CompletableFuture<Confirmation> confirm(List<String> nodes, Confirm request) {
+    CompletableFuture<Confirmation> confirm(
+            List<String> nodes, boolean provisional, Confirm request) {
         return each(
                         nodes,
                         node ->
@@ -270,7 +272,9 @@ final class KeyPromises {
                                             .filter(i -> replies.get(i).isPresent())
                                             .mapToObj(nodes::get)
                                             .toList();
-                            if (!agreed.equals(nodes) && !electorate.isMajority(agreed)) {
+                            boolean waived =
+                                    agreed.equals(nodes) && (provisional || !electorate.isSeated());
+                            if (!waived && !electorate.isMajority(agreed)) {
                                 throw electorate.refusal(agreed);
                             }
                             return Collections.max(

@@ -14,12 +14,15 @@ import java.util.Optional;
  * the region's rule   a node without a majority serves
  * REFUSE              never
  * SERVE               always
- * AUTO                as one of two, if it is current; or after the quorum time, if there is one
+ * AUTO                as one of two without a seat, if it is current; or after the quorum time
  * </pre>
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 final class MajorityRule {
+    /** The time after the loss of its partner in which a node may be about to win the seat. */
+    private static final long TAKEOVER_NANOS = Duration.ofSeconds(5).toNanos();
+
     private final Electorate electorate;
     private final Clock clock;
     private final Optional<Duration> quorumTime;
@@ -45,6 +48,11 @@ final class MajorityRule {
             case AUTO ->
                     quorumTime.filter(time -> clock.nanos() - lostAt >= time.toNanos()).isPresent();
         };
+    }
+
+    /** Returns whether an operation waits for the casting vote instead of failing at once. */
+    boolean awaitsVote() {
+        return electorate.isSeated() && clock.nanos() - lostAt < TAKEOVER_NANOS;
     }
 
     /** Returns whether this node goes on without a majority. */

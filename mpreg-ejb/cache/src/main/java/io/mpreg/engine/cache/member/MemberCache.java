@@ -110,6 +110,7 @@ public final class MemberCache implements KeyCoordination {
                                 .until(() -> !coordinators.isBehind(), GOODBYE_TIME, GOODBYE_POLL)
                                 .thenApply(caughtUp -> nothing));
         peers.open(new PeerEvents(coordinators));
+        peers.cluster().witness().join("cache", new CacheMarks(peers, coordinators));
     }
 
     private final class PeerEvents implements ClusterPeers.Listener {

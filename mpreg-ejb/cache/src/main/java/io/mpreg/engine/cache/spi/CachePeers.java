@@ -37,6 +37,11 @@ public interface CachePeers {
         return 0;
     }
 
+    /** Returns whether a peer's regions date from before this node has won the casting vote. */
+    default boolean yields(String peer) {
+        return false;
+    }
+
     /** Sends a message to a peer. The message is lost if the peer has left. */
     void send(String peer, Payload message);
 
