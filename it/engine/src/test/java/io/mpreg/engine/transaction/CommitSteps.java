@@ -30,9 +30,18 @@ final class CommitSteps extends SimulatedNodes {
     }
 
     CommitSteps(long seed, int segmentBytes, Map<String, String> keys) {
+        this(seed, segmentBytes, keys, false);
+    }
+
+    /** Starts the three nodes, or a and b with a witness. */
+    CommitSteps(long seed, int segmentBytes, Map<String, String> keys, boolean pair) {
         super(seed, keys, new NodeDisks(NodeDisks.Queues.JOURNAL, 1 << 20, seed));
         disks().journalSegment = segmentBytes;
-        start("a", "b", "c");
+        if (pair) {
+            formPair();
+        } else {
+            start("a", "b", "c");
+        }
     }
 
     /** Starts a node whose journal has lost unforced writes, even after an orderly stop. */

@@ -54,7 +54,11 @@ public interface BranchClient {
      */
     BranchState rollback(Xid xid);
 
-    /** Returns the caller's branches on all nodes that are prepared, or decided by an operator. */
+    /**
+     * Returns the caller's branches on all nodes that are prepared, or decided by an operator. It
+     * needs all nodes. Where queues are replicated by default, a remote client needs a majority
+     * instead, also to prepare and to commit.
+     */
     List<Branch> recover();
 
     /**

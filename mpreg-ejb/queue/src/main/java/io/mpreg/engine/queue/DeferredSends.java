@@ -535,6 +535,11 @@ public final class DeferredSends {
         return placement.served().replication().exists(queue);
     }
 
+    /** Returns the replicas that {@code mpreg.queue.replicas} gives a name among so many nodes. */
+    public int defaultReplicas(String name, int nodes) {
+        return shared.settings.replication().replicas(name, nodes);
+    }
+
     /** Returns whether a queue is in this node's own store, and no restart finds its messages. */
     public boolean isVolatile(String queue) {
         LiveQueue own = placement.served().own().find(queue);

@@ -1,5 +1,6 @@
 package io.mpreg.engine.transaction;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.transaction.Branch;
@@ -15,10 +16,12 @@ import io.mpreg.engine.transaction.PreparedTransaction.State;
 import io.mpreg.wire.transaction.BranchForms;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -66,6 +69,7 @@ final class BranchDecisions {
     private final OperationRunner runner;
     private final TransactionMembers members;
     private final Optional<Takeovers> takeovers;
+    private final Optional<Deposits> deposits;
 
     BranchDecisions(
             TransactionTable table,
@@ -73,12 +77,13 @@ final class BranchDecisions {
             TransactionServices services,
             Optional<Takeovers> takeovers) {
         this.takeovers = takeovers;
+        this.deposits = services.deposits();
         this.table = table;
         this.search = search;
         this.runner = services.runner();
         this.members = services.members();
         members.questions.answer(DECIDE, decision -> new Result(decideHere(decision)));
-        members.questions.answer(LIST, listing -> pageHere(listing, true));
+        members.questions.answer(LIST, this::pageForMember);
     }
 
     /** Returns the state after a commit or a rollback, or the state that was forgotten. */
@@ -158,6 +163,15 @@ final class BranchDecisions {
             } else if (branch.state() == State.PREPARED) {
                 table.rollback(branch);
             }
+            if (branch.branchState() == BranchState.COMMITTED
+                    && branch.deposit.withholdsCommit(branch.sender)) {
+                throw MpregException.of(
+                        ErrorCode.UNAVAILABLE,
+                        "only this node has the commit of transaction "
+                                + branch.id
+                                + ", because it reaches no majority; commit again, at any node",
+                        Map.of("uncertain", true));
+            }
             return branch.branchState();
         }
     }
@@ -165,19 +179,45 @@ final class BranchDecisions {
     /** Returns some of a caller's branches, in the order of their transaction ids. */
     BranchForms.Page page(Caller caller, BranchForms.Recovery request) {
         Listing listing = new Listing(caller.owner(), request.after(), Optional.of(caller));
-        List<Branch> page = request.local() ? pageHere(listing, false) : pageOfAll(listing);
+        List<Branch> page = request.local() ? pageHere(listing, false) : pageOfAll(caller, listing);
         return new BranchForms.Page(page, page.size() == PAGE);
     }
 
-    private List<Branch> pageOfAll(Listing listing) {
+    private List<Branch> pageOfAll(Caller caller, Listing listing) {
+        Optional<String> leader = deposits.flatMap(Deposits::leader);
+        Set<String> excused = new HashSet<>(excused(caller));
         MemberAnswers<List<Branch>> others = members.askOthers(LIST, listing);
-        members.requireAll(others);
-        return firstPage(
-                Stream.of(
-                                pageHere(listing, true).stream(),
-                                others.stream().flatMap(List::stream),
-                                deposited(listing, Takeovers::inTransit).stream())
-                        .flatMap(Function.identity()));
+        List<Branch> page =
+                firstPage(
+                        Stream.of(
+                                        pageHere(listing, true).stream(),
+                                        others.stream().flatMap(List::stream),
+                                        deposited(listing, Takeovers::inTransit).stream())
+                                .flatMap(Function.identity()));
+        boolean leaderAnswered =
+                leader.equals(deposits.flatMap(Deposits::leader))
+                        && leader.filter(
+                                        node ->
+                                                node.equals(members.self())
+                                                        || others.byNode().containsKey(node))
+                                .isPresent();
+        // A node that has joined or left meanwhile may be in neither list.
+        excused.retainAll(excused(caller));
+        members.requireAll(others, leaderAnswered ? excused : Set.of());
+        return page;
+    }
+
+    private Set<String> excused(Caller caller) {
+        return deposits.map(all -> all.pledges.excused(caller)).orElse(Set.of());
+    }
+
+    /* Only the leader's copy of the registry is sure to have the deposits of absent nodes. */
+    private List<Branch> pageForMember(Listing listing) {
+        List<Branch> absent =
+                deposits.filter(Deposits::isLeader).isPresent()
+                        ? deposited(listing, Takeovers::inTransit)
+                        : List.of();
+        return firstPage(Stream.concat(pageHere(listing, true).stream(), absent.stream()));
     }
 
     private List<Branch> deposited(

@@ -6,9 +6,11 @@ import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
+import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.LeaderQuestions;
 import io.mpreg.engine.registry.spi.LeaderService;
@@ -46,6 +48,8 @@ final class Deposits implements AutoCloseable {
     private static final int MEMORY_PART = 8;
     private static final long RETRY_AFTER_MS = 1_000;
 
+    final BranchPledges pledges;
+
     private final Cluster cluster;
     private final Registry registry;
     private final LeaderQuestions leader;
@@ -59,7 +63,13 @@ final class Deposits implements AutoCloseable {
     private final LongAdder withoutRoom = new LongAdder();
 
     /** Follows the registry, before the cluster starts. */
-    Deposits(Cluster cluster, Registry registry, Platform platform, MemoryBudget memory) {
+    Deposits(
+            Cluster cluster,
+            Registry registry,
+            DeferredSends store,
+            Platform platform,
+            MemoryBudget memory) {
+        this.pledges = new BranchPledges(cluster, registry, store);
         this.cluster = cluster;
         this.registry = registry;
         this.startedEmpty = registry.isFresh();
@@ -107,6 +117,10 @@ final class Deposits implements AutoCloseable {
 
     boolean isLeader() {
         return registry.decider().equals(Optional.of(cluster.self()));
+    }
+
+    Optional<String> leader() {
+        return registry.decider().map(Member::node);
     }
 
     boolean hasLeader() {

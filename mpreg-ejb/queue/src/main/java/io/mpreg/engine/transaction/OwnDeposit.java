@@ -3,6 +3,7 @@ package io.mpreg.engine.transaction;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.DeferredSends;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,7 @@ final class OwnDeposit {
     private final TransactionServices services;
     private volatile Stage stage = Stage.NONE;
     private volatile boolean stored;
+    private volatile boolean pledged;
     private boolean asked;
 
     /** Whether it has to stay until {@link InheritedCommits} has deposited what is still parked. */
@@ -44,6 +46,25 @@ final class OwnDeposit {
 
     boolean isPossible() {
         return services.deposits().filter(Deposits::hasLeader).isPresent();
+    }
+
+    /** Puts a new branch under the node's pledge, and returns whether that binds it. */
+    boolean pledge(Caller sender) {
+        pledged = isBound(sender);
+        return pledged;
+    }
+
+    boolean isPledged() {
+        return pledged;
+    }
+
+    /** Returns whether the pledge forbids to confirm a commit, because the registry lacks it. */
+    boolean withholdsCommit(Caller sender) {
+        return needsClaim() && isBound(sender);
+    }
+
+    private boolean isBound(Caller sender) {
+        return services.deposits().filter(all -> all.pledges.binds(sender)).isPresent();
     }
 
     /** Returns whether the registry may have it. */

@@ -200,6 +200,7 @@ final class PreparedTransaction {
 
     /** Stores the work of its head, and holds the deliveries. After a failure, roll it back. */
     synchronized void prepare(TransactionWork work) {
+        boolean pledged = isBranch() && deposit.pledge(sender);
         List<Acknowledgement> acknowledgements =
                 work.acknowledgements().stream().distinct().toList();
         acknowledgements.forEach(one -> services.runner().check(sender, one));
@@ -263,7 +264,8 @@ final class PreparedTransaction {
                                 > 1;
         boolean replicated = spans && queues(parts).anyMatch(services.store()::isReplicated);
         // Startup code must not wait for a cluster that its node may join only afterwards.
-        boolean required = replicated && services.store().hasJoined() && !operations.isEarly();
+        boolean required =
+                pledged || (replicated && services.store().hasJoined() && !operations.isEarly());
         if (required) {
             services.deposits().orElseThrow().admit();
         }

@@ -179,6 +179,13 @@ final class Takeovers {
                 .forEach(id -> attempt(() -> review(id, Objects.requireNonNull(known.get(id)))));
         seen = known.keySet();
         parked.keySet().retainAll(seen);
+        attempt(() -> deposits.pledges.review(this::keepsPledge));
+    }
+
+    private boolean keepsPledge() {
+        return table.all()
+                .filter(one -> one.isBranch() && BranchPledges.covers(one.sender))
+                .allMatch(one -> one.deposit.isPledged());
     }
 
     private boolean isOrphan(Ulid id, Deposit deposit) {

@@ -72,6 +72,7 @@ public final class TransactionEngine implements AutoCloseable {
                                         new Deposits(
                                                 members,
                                                 registry.orElseThrow(),
+                                                store,
                                                 platform,
                                                 memory)));
         table = new TransactionTable(services, platform);

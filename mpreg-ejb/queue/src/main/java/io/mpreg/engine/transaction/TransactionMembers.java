@@ -51,8 +51,8 @@ final class TransactionMembers {
         }
     }
 
-    /** Throws unless every other node of the cluster has answered. */
-    void requireAll(MemberAnswers<?> others) {
+    /** Throws unless every other node of the cluster has answered, or is excused. */
+    void requireAll(MemberAnswers<?> others, Set<String> excused) {
         if (cluster.isEmpty()) {
             return;
         }
@@ -60,6 +60,7 @@ final class TransactionMembers {
         boolean knowsAll = standing.isCurrent();
         Set<String> silent = new TreeSet<>(standing.nodes());
         silent.addAll(others.silent());
+        silent.removeAll(excused);
         silent.removeAll(others.byNode().keySet());
         silent.remove(self());
         if (!silent.isEmpty()) {

@@ -7,6 +7,7 @@ import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.transaction.PreparedTransaction.State;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds a transaction in the cluster, for a client that has come back at another node.
@@ -65,7 +66,7 @@ final class TransactionSearch {
                         .flatMap(answer -> answer.place.stream())
                         .min(Comparator.comparing(place -> place.state == State.ROLLED_BACK));
         if (found.isEmpty()) {
-            members.requireAll(answers);
+            members.requireAll(answers, Set.of());
         }
         return found;
     }
