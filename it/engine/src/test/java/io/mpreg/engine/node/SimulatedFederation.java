@@ -25,6 +25,7 @@ import io.mpreg.engine.system.NodeStores;
 import io.mpreg.engine.time.VirtualTime;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.engine.transport.spi.Channel;
+import io.mpreg.engine.witness.SimulatedDatabase;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,6 +61,9 @@ public final class SimulatedFederation implements AutoCloseable {
     private final Map<String, String> users = new HashMap<>();
     private UnaryOperator<NodeSettings> change = settings -> settings;
     private Path data;
+    private SimulatedDatabase database;
+    private NodeDisks disks;
+    private final Map<String, HeapDisk> registries = new HashMap<>();
 
     public SimulatedFederation(long seed) {
         network = new SimulatedNetwork(seed);
@@ -69,6 +73,13 @@ public final class SimulatedFederation implements AutoCloseable {
     /** Gives the nodes that start from now on journals in a folder. */
     public void onDisk(Path folder) {
         data = folder;
+    }
+
+    /** Gives the nodes that start from now on a witness, and disks that survive a restart. */
+    public SimulatedDatabase witness() {
+        disks = new NodeDisks(NodeDisks.Queues.HEAP, 1 << 20, 1);
+        database = new SimulatedDatabase(1, time());
+        return database;
     }
 
     /** Changes the settings of the nodes that start from now on. */
@@ -140,14 +151,10 @@ public final class SimulatedFederation implements AutoCloseable {
                 new LocalNode(
                         change.apply(settings).federated(federation),
                         group.platform(),
-                        data == null
-                                ? Optional.of(
-                                        new NodeStores(
-                                                new MemoryStore(),
-                                                Optional.of(new HeapDisk(1 << 20)),
-                                                Optional.of(new HeapDisk(256 << 10))))
-                                : Optional.empty(),
-                        alone ? Optional.empty() : Optional.of(group));
+                        data == null ? Optional.of(stores(id, group)) : Optional.empty(),
+                        alone ? Optional.empty() : Optional.of(group),
+                        Optional.ofNullable(alone ? null : database)
+                                .map(shared -> shared.table(id, group.platform().timers())));
         nodes.put(id, node);
         port(id).start(
                         new LinkDialler() {
@@ -163,6 +170,19 @@ public final class SimulatedFederation implements AutoCloseable {
                             }
                         });
         return client(id);
+    }
+
+    private NodeStores stores(String id, SimulatedGroup group) {
+        return disks == null
+                ? new NodeStores(
+                        new MemoryStore(),
+                        Optional.of(new HeapDisk(1 << 20)),
+                        Optional.of(new HeapDisk(256 << 10)))
+                : new NodeStores(
+                        disks.openQueues(id, group.platform()),
+                        Optional.of(disks.openReplicas(id)),
+                        Optional.of(
+                                registries.computeIfAbsent(id, any -> new HeapDisk(256 << 10))));
     }
 
     private CompletionStage<Channel> connect(String from, String to, LinkListener listener) {
@@ -252,6 +272,10 @@ public final class SimulatedFederation implements AutoCloseable {
     /** Ends a node without a word to the others. */
     public void kill(String id) {
         network.kill(id);
+        if (disks != null) {
+            disks.cutPower(id);
+            registries.computeIfPresent(id, (same, disk) -> disk.afterCrash(disks.random));
+        }
         ends.stream().filter(end -> end.from.equals(id) || end.to.equals(id)).forEach(End::reset);
         nodes.remove(id).close();
     }

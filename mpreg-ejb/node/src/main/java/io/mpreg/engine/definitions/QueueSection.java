@@ -215,7 +215,14 @@ final class QueueSection implements SectionHandler {
                     "replicas",
                     "it needs " + replicas + " nodes, but this node is in no cluster; ask for 1");
         }
-        int members = node.cluster().map(cluster -> cluster.members().size()).orElse(1);
+        int members =
+                node.cluster()
+                        .map(
+                                cluster ->
+                                        cluster.standing()
+                                                .quorum()
+                                                .places(cluster.members().size()))
+                        .orElse(1);
         if (replicas > members) {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE,

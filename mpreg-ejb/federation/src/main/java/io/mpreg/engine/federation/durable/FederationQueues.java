@@ -54,7 +54,14 @@ public final class FederationQueues {
     /** Returns whether the creation of a queue with some replicas would not have to wait. */
     boolean canCreate(int replicas) {
         return host.isCurrent()
-                && host.node.cluster().map(cluster -> cluster.members().size()).orElse(1)
+                && host.node
+                                .cluster()
+                                .map(
+                                        cluster ->
+                                                cluster.standing()
+                                                        .quorum()
+                                                        .places(cluster.members().size()))
+                                .orElse(1)
                         >= replicas;
     }
 }

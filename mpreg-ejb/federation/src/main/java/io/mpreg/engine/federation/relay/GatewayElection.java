@@ -2,6 +2,7 @@ package io.mpreg.engine.federation.relay;
 
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.protocol.FederationCodec;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
@@ -22,6 +23,9 @@ final class GatewayElection {
 
     private static final Duration JOIN_POLL = Duration.ofMillis(200);
 
+    /** The time for which a node of a pair keeps its links while it may yet win the vote. */
+    private static final Duration TAKEOVER = Duration.ofSeconds(5);
+
     private final FederationHost host;
     private final ClusterDirectory directory;
     private final Gateway gateway;
@@ -30,11 +34,13 @@ final class GatewayElection {
     private volatile @Nullable Member active;
     private volatile boolean leaving;
     private volatile @Nullable Object term;
+    private long inMajorityAt;
 
     GatewayElection(FederationHost host, ClusterDirectory directory, Gateway gateway) {
         this.host = host;
         this.directory = directory;
         this.gateway = gateway;
+        inMajorityAt = host.clock.nanos();
         self =
                 host.node
                         .cluster()
@@ -147,8 +153,22 @@ final class GatewayElection {
                 .orElseGet(() -> dialler == null ? List.of() : List.of(self));
     }
 
+    /* A neighbour keeps one link, so the loser of a pair's vote must leave it to the winner. */
+    private boolean isOutvoted(Cluster cluster) {
+        Quorum quorum = cluster.standing().quorum();
+        if (!quorum.isSeated()
+                || quorum.isMajority(cluster.members().stream().map(Member::node).toList())
+                || host.isCurrent()) {
+            inMajorityAt = host.clock.nanos();
+        }
+        return host.elapsed(inMajorityAt, TAKEOVER);
+    }
+
     void elect() {
-        Member chosen = candidates().stream().findFirst().orElse(null);
+        Member chosen =
+                host.node.cluster().filter(this::isOutvoted).isPresent()
+                        ? null
+                        : candidates().stream().findFirst().orElse(null);
         if (Objects.equals(chosen, active)) {
             return;
         }

@@ -254,7 +254,8 @@ public final class QueueBackups {
      * Returns the number of replicas that a queue gets in this cluster: its own, or as many as fit.
      */
     public int replicas(QueueHead head) {
-        int nodes = cluster.map(one -> one.members().size()).orElse(1);
+        int nodes =
+                cluster.map(one -> one.standing().quorum().places(one.members().size())).orElse(1);
         return Math.min(head.definition().settings().replicas(), nodes - (nodes + 1) % 2);
     }
 

@@ -8,6 +8,7 @@ import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.registry.spi.StoredWork;
 import io.mpreg.engine.rpc.archive.ArchiveBlock;
@@ -97,7 +98,7 @@ final class RequestIds {
         this.mark = new WorkMark(cluster);
         cluster.catalog().watch(KIND, this::changed);
         cluster.onLost(member -> forgetIfCutOff());
-        cluster.questions().answer(HOLDERS, id -> holders(copies, id));
+        cluster.questions().answer(HOLDERS, id -> holders(currentCopies(), id));
         refresh();
         cluster.workers()
                 .repeat(
@@ -227,11 +228,28 @@ final class RequestIds {
         }
     }
 
-    /* Of two halves, the one with the lowest voter counts as the larger. */
+    /* A partner is lost before the vote is won. But a node that casts has missed none of its turns. */
+    private Map<String, Copy> currentCopies() {
+        Quorum quorum = cluster.standing().quorum();
+        if (!quorum.casts()) {
+            return copies;
+        }
+        Map<String, Copy> all = new HashMap<>(outdated);
+        all.keySet().retainAll(quorum.voters());
+        all.putAll(copies);
+        return all;
+    }
+
+    /* Without a seat, the half with the lowest voter counts as the larger of two. */
     private boolean isMinority(Predicate<String> nodes) {
-        Set<String> voters = cluster.standing().voters();
-        long lead = 2 * voters.stream().filter(nodes).count() - voters.size();
-        return lead < 0 || (lead == 0 && !voters.isEmpty() && !nodes.test(Collections.min(voters)));
+        Quorum quorum = cluster.standing().quorum();
+        Set<String> voters = quorum.voters();
+        if (voters.isEmpty() || quorum.isMajority(voters.stream().filter(nodes).toList())) {
+            return false;
+        }
+        return quorum.isSeated()
+                || quorum.isMajority(voters.stream().filter(nodes.negate()).toList())
+                || !nodes.test(Collections.min(voters));
     }
 
     /** Yields what the members last heard of the nodes with an id, however outdated that is. */

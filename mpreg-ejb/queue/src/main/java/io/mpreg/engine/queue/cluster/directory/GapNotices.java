@@ -6,6 +6,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.spi.GapNotice;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
@@ -39,7 +40,8 @@ final class GapNotices {
     }
 
     private void lost(Member member) {
-        boolean minority = 2 * cluster.members().size() <= cluster.standing().nodes().size();
+        boolean minority =
+                !Quorum.isMajority(cluster.members().size(), cluster.standing().nodes().size());
         if (minority) {
             missed.set(member);
         } else if (cluster.members().contains(member) && !cluster.standing().isCurrent()) {
@@ -55,11 +57,12 @@ final class GapNotices {
      * This node was cut off from the majority, and a member joins again. The others may have
      * confirmed publications that this node's temporary queues never got, so send these queues a
      * gap notice. None is needed in a cluster of two whose other node has restarted, because that
-     * node confirmed nothing while it was down.
+     * node confirmed nothing while it was down. With a seat, it may have taken over first, unless this node has.
      */
     private void joined(Member member) {
         Member before = missed.getAndSet(null);
-        if (before != null && (before.equals(member) || cluster.standing().nodes().size() > 2)) {
+        int places = cluster.standing().quorum().places(cluster.standing().nodes().size());
+        if (before != null && !cluster.witness().casts() && (before.equals(member) || places > 2)) {
             announce();
         }
     }
