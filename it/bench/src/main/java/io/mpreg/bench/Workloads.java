@@ -85,7 +85,7 @@ public final class Workloads {
                     WorkloadSpec.of("replicated-queue", ReplicatedQueueWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .beside("nats rabbitmq")
-                            .takes("rounds seconds warm-up ways bytes in-flight port"),
+                            .takes("rounds seconds warm-up ways bytes in-flight port witness"),
                     WorkloadSpec.of("queue-distance", DistanceWorkload::new)
                             .on("mixed", StartMode.BRIEF)
                             .takes("rounds seconds warm-up ways ear port mpreg.*"),
@@ -187,7 +187,8 @@ public final class Workloads {
                             .takes("rounds seed"),
                     WorkloadSpec.of("ledger", LedgerWorkload::new)
                             .on("mixed", StartMode.BRIEF)
-                            .takes("rounds faults weekend edition seed nodes ear port mpreg.*"),
+                            .takes("rounds faults weekend edition seed nodes ear port mpreg.*")
+                            .takes("witness database-faults"),
                     WorkloadSpec.of("transaction-kill", LedgerWorkload::kills)
                             .on("liberty", StartMode.BRIEF)
                             .takes("rounds database seed port mpreg.*"),
@@ -196,7 +197,7 @@ public final class Workloads {
                             .takes("transactions database port mpreg.*"),
                     WorkloadSpec.of("jms-kill", JmsKillWorkload::new)
                             .on("mixed", StartMode.BRIEF)
-                            .takes("rounds wipe nodes ear port mpreg.*"),
+                            .takes("rounds wipe nodes witness ear port mpreg.*"),
                     WorkloadSpec.of("restart", RestartWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .takes("rounds seed"),
@@ -208,17 +209,19 @@ public final class Workloads {
                             .takes("rounds faults sleep timed seed port"),
                     WorkloadSpec.of("replicated-kill", ReplicatedKillWorkload::new)
                             .on("mixed", StartMode.BRIEF)
-                            .takes("rounds cuts restarts rate timed seed port"),
+                            .takes("rounds cuts restarts rate timed seed port witness"),
                     WorkloadSpec.of("backup", BackupWorkload::new)
                             .on("liberty", StartMode.ARCHIVED)
                             .takes("messages bytes rounds nodes port mpreg.*"),
                     WorkloadSpec.of("faults", FaultsWorkload::new)
                             .on("mixed", StartMode.BRIEF)
                             .takes("from restarts rounds faults sleep seed rate link delay")
+                            .takes("witness database-faults")
                             .takes("nodes ear port mpreg.*"),
                     WorkloadSpec.of("sagas", SagasWorkload::new)
                             .on("mixed", StartMode.BRIEF)
-                            .takes("sagas rounds faults replicated seed nodes ear port mpreg.*"),
+                            .takes(
+                                    "sagas rounds faults replicated seed nodes witness ear port mpreg.*"),
                     WorkloadSpec.of("scenarios", ScenariosWorkload::new)
                             .on("mixed", StartMode.BRIEF)
                             .takes("only nodes ear port mpreg.*"),

@@ -27,6 +27,9 @@ record QueueSubject(
     /** The way of {@link #SOCKET} with the default prefetch, beside the same peers. */
     static final String DEFAULTS = "defaults";
 
+    /** The way of {@link #DEFAULTS} on two servers with a witness. */
+    static final String PAIR = "pair";
+
     static final String MPREG = "mpreg";
 
     boolean isMpreg() {

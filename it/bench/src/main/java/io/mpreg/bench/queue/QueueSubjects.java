@@ -11,6 +11,7 @@ import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
 import io.mpreg.bench.server.Application;
 import io.mpreg.bench.server.ClusterSpecs;
+import io.mpreg.bench.server.DatabaseServer;
 import io.mpreg.bench.server.NodeSpec;
 import io.mpreg.bench.server.Product;
 import io.mpreg.bench.server.RunningNode;
@@ -140,6 +141,28 @@ final class QueueSubjects implements AutoCloseable {
                                 port,
                                 Map.of(),
                                 Set.of(Application.MPREG)));
+        addReplicated(nodes, size, ways);
+    }
+
+    /** Adds the way {@code pair}: a queue on two more servers, with a witness in this process. */
+    void pair(String on, int port) throws Exception {
+        DatabaseServer witness = DatabaseServer.start("h2", root, Servers.freePort(port));
+        open.push(witness);
+        List<NodeSpec> specs =
+                ClusterSpecs.of(servers, "pair", on, 2, port, Map.of(), Set.of(Application.MPREG));
+        addReplicated(servers.startPair(specs, witness.database()), 3, List.of(QueueSubject.PAIR));
+    }
+
+    /** Returns the rates of one of MPREG's ways. */
+    Series rates(String way) {
+        return contenders.stream()
+                .filter(one -> one.isMpreg() && one.way().equals(way))
+                .findAny()
+                .orElseThrow()
+                .rates();
+    }
+
+    private void addReplicated(List<RunningNode> nodes, int size, List<String> ways) {
         open.push(() -> servers.discard(nodes));
         RemoteMpregClient setup = connect(nodes.get(0), "setup");
         for (String way : ways) {

@@ -1,6 +1,7 @@
 package io.mpreg.bench.queue;
 
 import io.mpreg.bench.Options;
+import io.mpreg.bench.UsageException;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
 import java.nio.file.Path;
@@ -9,7 +10,7 @@ import java.util.Map;
 
 /**
  * Messages through a queue with three replicas on one machine. Producer and consumer connect to the
- * leader; for MPREG also to a follower.
+ * leader; for MPREG also to a follower. A pair with a witness can run beside them.
  */
 public final class ReplicatedQueueWorkload implements Workload {
     private static final int PORT = 9480;
@@ -29,6 +30,11 @@ public final class ReplicatedQueueWorkload implements Workload {
                 options.choices("ways", QueueSubject.SOCKET, QueueSubject.DEFAULTS, "follower");
         int bytes = options.number("bytes", 1024);
         int inFlight = options.number("in-flight", 512);
+        boolean witness = options.choice("witness", "false", "true").equals("true");
+        if (witness && !ways.contains(QueueSubject.DEFAULTS)) {
+            throw new UsageException(
+                    "--set witness compares with the way defaults; add that to ways");
+        }
         try (QueueSubjects subjects = new QueueSubjects(root, lines, bytes, inFlight)) {
             if (options.measures("nats")) {
                 subjects.jetStreamCluster(NODES);
@@ -37,6 +43,9 @@ public final class ReplicatedQueueWorkload implements Workload {
                 subjects.rabbitMq(NODES);
             }
             subjects.cluster(on, NODES, options.number("port", PORT), ways);
+            if (witness) {
+                subjects.pair(on, options.number("port", PORT));
+            }
             QueueWorkload.rounds(
                     lines,
                     subjects.contenders(),
@@ -48,6 +57,15 @@ public final class ReplicatedQueueWorkload implements Workload {
                     subjects.contenders(),
                     Map.of("bytes", bytes, "inFlight", inFlight, "on", on, "replicas", NODES),
                     peer -> peer.name().equals("rabbitmq") ? 4 : 1);
+            if (witness) {
+                lines.ratio(
+                        "messages_per_s",
+                        "three-nodes",
+                        subjects.rates(QueueSubject.PAIR),
+                        subjects.rates(QueueSubject.DEFAULTS),
+                        1,
+                        Map.of("way", QueueSubject.PAIR));
+            }
         }
     }
 }

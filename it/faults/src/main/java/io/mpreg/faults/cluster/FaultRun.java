@@ -1,8 +1,10 @@
 package io.mpreg.faults.cluster;
 
+import io.mpreg.bench.Await;
 import io.mpreg.faults.load.FlowArrivals;
 import io.mpreg.faults.load.RecordedFlow;
 import io.mpreg.faults.load.RecordedLoad;
+import io.mpreg.faults.load.ReplicatedFlow;
 import io.mpreg.faults.once.OnceLoad;
 import io.mpreg.faults.rig.Fault;
 import io.mpreg.faults.rig.Rig;
@@ -21,6 +23,9 @@ import java.util.concurrent.TimeUnit;
 final class FaultRun implements AutoCloseable {
     /** The rounds after which the durable names are read, long before they are full. */
     private static final int ROUNDS_BETWEEN_RESTS = 10;
+
+    /** The length of a cut or pause from which a pair must fail over. */
+    private static final Duration LONG_HOLD = Duration.ofSeconds(5);
 
     private final Rig rig;
     private final DeliveryAudit audit;
@@ -77,8 +82,14 @@ final class FaultRun implements AutoCloseable {
         if (fault == Fault.WIPE) {
             load.diskLost();
         }
+        if (needsTakeover(fault, hold)) {
+            RigNode holder = rig.awaitTakeover();
+            Await.until(
+                    () -> "sends that " + holder + " confirms alone",
+                    () -> ReplicatedFlow.confirmsAt(load.client(holder), rig.plan().replicas()));
+        }
         // One of two nodes that starts alone may serve on provisional definitions.
-        if (fault.endsProcess() && !hold.isZero() && rig.nodes().size() > 2) {
+        if (fault.endsProcess() && !hold.isZero() && rig.plan().replicas() > 1) {
             rig.startCutOff(victim);
         }
         TimeUnit.MILLISECONDS.sleep(hold.toMillis());
@@ -106,6 +117,13 @@ final class FaultRun implements AutoCloseable {
         return phase;
     }
 
+    private boolean needsTakeover(Fault fault, Duration hold) {
+        return rig.plan().hasWitness()
+                && fault != Fault.CUT_LINK
+                && fault != Fault.DAMAGE
+                && (fault.endsProcess() || hold.compareTo(LONG_HOLD) >= 0);
+    }
+
     private void recover() throws InterruptedException {
         long whole = System.nanoTime();
         load.recover();
@@ -124,7 +142,9 @@ final class FaultRun implements AutoCloseable {
         }
         // Either node of a pair may be excluded, and a queue without replicas fails with its owner.
         boolean all =
-                fault == Fault.CUT_PAIR || (rig.plan().replicas() == 1 && fault != Fault.STOP);
+                fault == Fault.CUT_PAIR
+                        || (rig.plan().hasWitness() && fault.keepsServing())
+                        || (rig.plan().replicas() == 1 && fault != Fault.STOP);
         return all ? rig.nodes() : List.of(victim);
     }
 

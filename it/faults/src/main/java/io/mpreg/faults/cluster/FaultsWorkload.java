@@ -7,6 +7,7 @@ import io.mpreg.bench.report.Series;
 import io.mpreg.bench.server.Build;
 import io.mpreg.faults.load.AuditReport;
 import io.mpreg.faults.load.NameFlow;
+import io.mpreg.faults.rig.DatabaseFault;
 import io.mpreg.faults.rig.Fault;
 import io.mpreg.faults.rig.Rig;
 import io.mpreg.faults.rig.RigNode;
@@ -95,6 +96,7 @@ public final class FaultsWorkload implements Workload {
                         "rounds", count,
                         "seed", seed);
         try (Rig rig = new Rig(root, plan)) {
+            rig.troubleDatabase(DatabaseFault.of(options), lines::progress);
             if (options.settings().containsKey("delay")) {
                 rig.delay(Duration.ofMillis(options.number("delay", 1, 1000)));
             }

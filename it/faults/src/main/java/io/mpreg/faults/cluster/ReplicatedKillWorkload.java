@@ -25,8 +25,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A check of replicated queues on three real servers under load: cuts, a rolling restart, and kills
- * of random nodes. Beyond the audit, it limits stalls and failed sends.
+ * A check of replicated queues on three real servers, or two with a witness, under load: cuts, a
+ * rolling restart, and kills of random nodes. Beyond the audit, it limits stalls and failed sends.
  */
 public final class ReplicatedKillWorkload implements Workload {
     private static final int STALL_LIMIT_MS = 5_000;
@@ -46,7 +46,9 @@ public final class ReplicatedKillWorkload implements Workload {
         boolean quick = options.quick();
         // Small segments make snapshots frequent.
         RigPlan plan =
-                RigPlan.of("replica", options).withDefault("mpreg.journal.segment-size", "2MiB");
+                RigPlan.of("replica", options)
+                        .withDefault("mpreg.journal.segment-size", "2MiB")
+                        .withDefault("mpreg.queue.replicas", "1");
         int kills = options.number("rounds", quick ? 1 : 200);
         int cuts = options.number("cuts", quick ? 1 : 3);
         int restarts = options.number("restarts", quick ? 1 : plan.nodes());
@@ -75,17 +77,29 @@ public final class ReplicatedKillWorkload implements Workload {
                     RigNode victim = nodes.get(random.nextInt(nodes.size()));
                     TimeUnit.MILLISECONDS.sleep(random.nextInt(200));
                     rig.kill(victim);
+                    if (plan.hasWitness()) {
+                        // Otherwise the return of the victim could end the stall.
+                        load.awaitTraffic();
+                    }
                     rounds.end("kill", victim);
                 }
                 rounds.report(
                         timed,
                         Map.of(
-                                "on", plan.on(),
-                                "rounds", kills,
-                                "cuts", cuts,
-                                "restarts", restarts,
-                                "rate", rate,
-                                "seed", seed));
+                                "on",
+                                plan.on(),
+                                "nodes",
+                                plan.nodes(),
+                                "rounds",
+                                kills,
+                                "cuts",
+                                cuts,
+                                "restarts",
+                                restarts,
+                                "rate",
+                                rate,
+                                "seed",
+                                seed));
             }
         }
     }
@@ -115,8 +129,9 @@ public final class ReplicatedKillWorkload implements Workload {
          */
         void cut(RigNode victim) throws IOException, InterruptedException {
             rig.strike(Fault.CUT, victim);
+            RigNode loser = rig.plan().hasWitness() ? rig.next(rig.awaitTakeover()) : victim;
             flow.receivers().stream()
-                    .map(queue -> load.client(victim).send(List.of(queue)))
+                    .map(queue -> load.client(loser).send(List.of(queue)))
                     .toList()
                     .forEach(CompletableFuture::join);
             load.awaitTraffic();
@@ -147,6 +162,7 @@ public final class ReplicatedKillWorkload implements Workload {
                     Math.max(ofSends, flow.takeStallMillis(ReplicatedFlow.Step.ACKNOWLEDGEMENT));
             Series series = stalls.computeIfAbsent(kind, key -> new Series());
             series.add((double) stall);
+            stalls.computeIfAbsent(kind + "_send", key -> new Series()).add((double) ofSends);
             // A consumer that is cut off holds its ordering keys until its node is excluded.
             fault(LONG_STALLS, (kind.equals("cut") ? ofSends : stall) > STALL_LIMIT_MS ? 1 : 0);
             List<String> failures = flow.takeFailures();

@@ -7,6 +7,7 @@ import io.mpreg.bench.report.Series;
 import io.mpreg.bench.server.DatabaseServer;
 import io.mpreg.bench.server.ServerSetup;
 import io.mpreg.bench.server.Servers;
+import io.mpreg.faults.rig.DatabaseFault;
 import io.mpreg.faults.rig.Rig;
 import io.mpreg.faults.rig.RigPlan;
 import io.mpreg.ledger.LedgerFault;
@@ -84,6 +85,7 @@ public record LedgerWorkload(Path root) implements Workload {
                                     rig.addJvmOptions(
                                             node,
                                             List.of("-Dledger.partners=" + service.address())));
+            rig.troubleDatabase(DatabaseFault.of(options), lines::progress);
             site.makeWhole();
             List<Violation> violations =
                     new LedgerRun(site, database, tables, partners, seed, lines::progress)

@@ -92,6 +92,11 @@ final class ServerSite implements Site, AutoCloseable {
     }
 
     @Override
+    public boolean hasFailover() {
+        return rig.plan().replicas() > 1;
+    }
+
+    @Override
     public void post(int node, Entry entry) throws IOException, InterruptedException {
         ask(rig.nodes().get(node), "entries?id=" + entry.id());
     }
@@ -143,8 +148,7 @@ final class ServerSite implements Site, AutoCloseable {
 
     @Override
     public void kill(int node) throws IOException, InterruptedException {
-        disconnect();
-        rig.kill(rig.nodes().get(node));
+        strike(Fault.KILL, node);
     }
 
     @Override
@@ -159,14 +163,12 @@ final class ServerSite implements Site, AutoCloseable {
 
     @Override
     public void pause(int node) throws IOException, InterruptedException {
-        disconnect();
-        rig.strike(Fault.PAUSE, rig.nodes().get(node));
+        strike(Fault.PAUSE, node);
     }
 
     @Override
     public void cut(int node) throws IOException, InterruptedException {
-        disconnect();
-        rig.strike(Fault.CUT, rig.nodes().get(node));
+        strike(Fault.CUT, node);
     }
 
     @Override
@@ -181,6 +183,14 @@ final class ServerSite implements Site, AutoCloseable {
             new Servers(archive.root()).replaceApplication(node.spec(), war);
         }
         makeWhole();
+    }
+
+    private void strike(Fault fault, int node) throws IOException, InterruptedException {
+        disconnect();
+        rig.strike(fault, rig.nodes().get(node));
+        if (rig.plan().hasWitness()) {
+            rig.awaitTakeover();
+        }
     }
 
     private void disconnect() {

@@ -24,7 +24,7 @@ final class JobFlow implements RecordedFlow {
 
     JobFlow(Rig rig, DeliveryAudit audit) {
         this.audit = audit;
-        this.pair = rig.nodes().size() == 2;
+        this.pair = rig.nodes().size() == 2 && !rig.plan().hasWitness();
     }
 
     @Override

@@ -40,8 +40,10 @@ public final class NameFlow implements RecordedFlow {
     /** Returns a plan whose nodes replicate the names of this flow, if they are enough. */
     public static RigPlan replicating(RigPlan plan) {
         String rule = QUEUES + "*.%s=" + plan.replicas();
+        // A witness would also replicate the queues of the flows that test single copies.
+        String others = plan.hasWitness() ? ", 1" : "";
         return plan.withDefault(
-                REPLICAS, rule.formatted(SAFE_DYING) + ", " + rule.formatted(SAFE_ABSENT));
+                REPLICAS, rule.formatted(SAFE_DYING) + ", " + rule.formatted(SAFE_ABSENT) + others);
     }
 
     private static void checkReplicas(RigNode node, Receiver name) {

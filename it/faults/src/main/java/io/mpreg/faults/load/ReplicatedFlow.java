@@ -81,6 +81,12 @@ public final class ReplicatedFlow implements RecordedFlow {
         lasting.forEach(this::add);
     }
 
+    /** Returns whether a node confirms a send to each of the replicated queues. */
+    public static boolean confirmsAt(AuditedClient client, int replicas) {
+        return QUEUES.stream()
+                .allMatch(name -> client.send(List.of(Receiver.queue(name, replicas))).join());
+    }
+
     /** Creates a queue, and lets all clients send and consume. */
     public void add(Receiver queue) {
         int replicas = queue.replicated() ? rig.plan().replicas() : 1;

@@ -51,7 +51,8 @@ public enum Fault {
         return switch (this) {
             case KILL, STOP, PAUSE -> true;
             case WIPE, CUT, CUT_OUT, CUT_IN -> plan.nodes() > 1;
-            case CUT_PAIR, DAMAGE, DAMAGE_DOWN, OLD_COPY -> plan.nodes() > 2;
+            case CUT_PAIR -> plan.nodes() > 2;
+            case DAMAGE, DAMAGE_DOWN, OLD_COPY -> plan.replicas() > 1;
             case CUT_LINK -> plan.federated();
         };
     }

@@ -29,8 +29,10 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster of real servers whose nodes are started, stopped, killed, paused, wiped and cut one by
@@ -54,6 +56,7 @@ public final class Rig implements Closeable {
     private final Servers servers;
     private final RigPlan plan;
     private final ServerSetup setup;
+    private final @Nullable RigDatabase database;
     private final Map<RigNode, List<String>> jvmOptions = new HashMap<>();
     private final ProxyNetwork network = new ProxyNetwork();
     private final List<RigNode> nodes = new ArrayList<>();
@@ -77,14 +80,15 @@ public final class Rig implements Closeable {
 
     /** Installs the servers, each with this setup. */
     public Rig(Path root, RigPlan plan, ServerSetup setup) throws IOException {
-        this.setup = setup;
+        database = plan.hasWitness() ? new RigDatabase(root, plan, setup.database()) : null;
+        this.setup = database == null ? setup : setup.withDatabase(database.forNodes());
         this.servers = new Servers(root);
         // An open breaker would keep the load away from a node for a minute after each fault.
         this.plan = plan.withDefault("mpreg.transport.breaker", "false");
         try {
             install();
         } catch (IOException | RuntimeException e) {
-            network.close();
+            close();
             throw e;
         }
     }
@@ -164,6 +168,13 @@ public final class Rig implements Closeable {
     /** Delays the bytes between the nodes. The first call must precede their start. */
     public void delay(Duration oneWay) {
         network.delay(oneWay);
+    }
+
+    /** Adds these faults in turn to the awaited takeovers, if the rig has a witness. */
+    public void troubleDatabase(List<DatabaseFault> faults, Consumer<String> progress) {
+        if (database != null) {
+            database.plan(faults, progress);
+        }
     }
 
     public RigPlan plan() {
@@ -366,6 +377,9 @@ public final class Rig implements Closeable {
 
     /** Begins a fault. A cut replaces the cut before it; an orderly stop is not awaited. */
     public void strike(Fault fault, RigNode node) throws IOException, InterruptedException {
+        if (database != null) {
+            database.beforeStrike();
+        }
         String id = node.id();
         switch (fault) {
             case KILL -> kill(node);
@@ -414,7 +428,10 @@ public final class Rig implements Closeable {
 
     private void isolate(RigNode node, BiPredicate<String, String> directions) {
         cut(directions);
-        node.isolation = new Object();
+        // Either node of a pair with a witness may win.
+        if (database == null) {
+            node.isolation = new Object();
+        }
     }
 
     private void cut(BiPredicate<String, String> directions) {
@@ -424,9 +441,41 @@ public final class Rig implements Closeable {
         network.cut(directions);
     }
 
+    /**
+     * Waits until one node of a struck pair serves alone, makes the database's fault, and returns
+     * that node.
+     */
+    public RigNode awaitTakeover() throws IOException, InterruptedException {
+        List<RigNode> holders = new ArrayList<>();
+        Await.until(
+                () -> "a takeover",
+                () -> holders.addAll(nodes.stream().filter(Rig::servesAlone).toList()));
+        RigNode holder = holders.get(0);
+        RigNode loser = next(holder);
+        if (isAwake(loser)) {
+            loser.isolation = new Object();
+        }
+        Objects.requireNonNull(database).afterTakeover(holder);
+        if (servesAlone(loser)) {
+            throw new IllegalStateException("both nodes have taken over");
+        }
+        return holder;
+    }
+
+    private static boolean isAwake(RigNode node) {
+        return node.process != null && !node.stopping && !node.paused;
+    }
+
+    private static boolean servesAlone(RigNode node) {
+        return isAwake(node) && node.probe().hasTakenOver();
+    }
+
     /** Ends all cuts and pauses. */
     public void heal() throws IOException, InterruptedException {
         cut((from, to) -> false);
+        if (database != null) {
+            database.heal();
+        }
         for (RigNode node : nodes) {
             if (node.paused) {
                 suspend(node, false);
@@ -446,6 +495,13 @@ public final class Rig implements Closeable {
         Await.cleared(disks::unhealed);
         awaitCurrent(nodes);
         Await.cleared(() -> nodes.stream().flatMap(Rig::unhealthyGroups).findFirst());
+        if (database != null) {
+            Await.cleared(
+                    () ->
+                            nodes.stream()
+                                    .flatMap(node -> node.probe().pairObstacle().stream())
+                                    .findFirst());
+        }
     }
 
     /** Waits until nodes have each other in their views, and are current. */
@@ -509,7 +565,8 @@ public final class Rig implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (network) {
+        try (network;
+                database) {
             kill(all());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

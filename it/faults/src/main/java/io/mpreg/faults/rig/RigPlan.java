@@ -3,6 +3,8 @@ package io.mpreg.faults.rig;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.UsageException;
 import io.mpreg.bench.server.Build;
+import io.mpreg.bench.server.Database;
+import io.mpreg.bench.server.NodeSpec;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,6 +36,9 @@ public record RigPlan(
         if (nodes < 1 || nodes > MAX_NODES) {
             throw new UsageException("--set nodes takes 1 to " + MAX_NODES + ", not " + nodes);
         }
+        if (settings.containsKey(NodeSpec.WITNESS) && nodes != 2) {
+            throw new UsageException("a witness is for two nodes, not " + nodes);
+        }
         settings = Map.copyOf(settings);
     }
 
@@ -41,14 +46,26 @@ public record RigPlan(
     public static RigPlan of(String name, Options options) {
         Map<String, String> settings = new HashMap<>(options.settings());
         settings.keySet().removeIf(key -> !key.startsWith("mpreg."));
+        if (asksForWitness(options)) {
+            settings.putIfAbsent(NodeSpec.WITNESS, Database.JNDI_NAME);
+        }
         return new RigPlan(
                 name,
                 options.choice("on", "mixed", "liberty", "wildfly"),
-                options.number("nodes", 3),
+                options.number("nodes", asksForWitness(options) ? 2 : 3),
                 options.number("port", PORT),
                 Optional.ofNullable(options.settings().get("ear")).map(Path::of).map(Build::ofEar),
                 settings,
                 false);
+    }
+
+    static boolean asksForWitness(Options options) {
+        return options.choice("witness", "false", "true").equals("true");
+    }
+
+    /** Returns whether the nodes are a pair of which either can take over. */
+    public boolean hasWitness() {
+        return settings.containsKey(NodeSpec.WITNESS);
     }
 
     public RigPlan withNodes(int count) {
@@ -68,6 +85,6 @@ public record RigPlan(
 
     /** Returns the number of replicas that a queue can have to survive the loss of a disk, or 1. */
     public int replicas() {
-        return nodes < 3 ? 1 : 3;
+        return nodes < 3 && !hasWitness() ? 1 : 3;
     }
 }

@@ -72,6 +72,11 @@ class ChecksIT extends FaultTier {
         check(new LedgerWorkload(ROOT), "rounds=" + LedgerFault.values().length);
     }
 
+    @Test
+    void ledgerOfAPairGoesOnWithEitherNodeAndATroubledDatabase() throws Exception {
+        check(new LedgerWorkload(ROOT), "witness=true", "faults=kill,pause,cut", "rounds=4");
+    }
+
     @ParameterizedTest
     @EnumSource
     void ledgerOfOneServerSurvivesKills(Product on) throws Exception {

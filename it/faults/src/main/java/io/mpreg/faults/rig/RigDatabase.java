@@ -1,0 +1,129 @@
+package io.mpreg.faults.rig;
+
+import io.mpreg.bench.server.Database;
+import io.mpreg.bench.server.DatabaseServer;
+import io.mpreg.bench.server.Servers;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The database of a rig's pair, which the nodes reach through a proxy, and its faults. */
+final class RigDatabase implements Closeable {
+    private static final int PORT_OFFSET = 100;
+    private static final Duration SLOW_ONE_WAY = Duration.ofMillis(100);
+    private static final int AWAY_SECONDS = 8;
+
+    /** The time for a few polls. */
+    private static final int POLLS_SECONDS = 3;
+
+    private static final String EMPTY = "DELETE FROM MPREG_VOTE";
+
+    private final ProxyNetwork network = new ProxyNetwork();
+    private final Optional<DatabaseServer> own;
+    private final Database direct;
+    private final ProxyNetwork.Proxy proxy;
+    private List<DatabaseFault> faults = List.of(DatabaseFault.NONE);
+    private Consumer<String> progress = line -> {};
+    private int takeovers;
+
+    /** Takes the database of the applications, or starts PostgreSQL if they have none. */
+    RigDatabase(Path root, RigPlan plan, Optional<Database> ofApplications) throws IOException {
+        own = ofApplications.isPresent() ? Optional.empty() : Optional.of(start(root, plan));
+        direct = ofApplications.orElseGet(() -> own.orElseThrow().database());
+        network.delay(Duration.ZERO);
+        proxy = network.link("nodes", "database", direct.port());
+    }
+
+    private static DatabaseServer start(Path root, RigPlan plan) throws IOException {
+        try {
+            return DatabaseServer.start(
+                    "postgresql", root, Servers.freePort(plan.port() + PORT_OFFSET));
+        } catch (SQLException e) {
+            throw new IOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while the database starts", e);
+        }
+    }
+
+    Database forNodes() {
+        return direct.atPort(proxy.port()).withValidation();
+    }
+
+    void plan(List<DatabaseFault> inTurn, Consumer<String> told) {
+        faults = List.copyOf(inTurn);
+        progress = told;
+    }
+
+    private DatabaseFault due() {
+        return faults.get(takeovers % faults.size());
+    }
+
+    void beforeStrike() throws IOException {
+        if (due() == DatabaseFault.SLOW) {
+            network.delay(SLOW_ONE_WAY);
+        } else if (due() == DatabaseFault.RESTORED) {
+            commit(
+                    "DROP TABLE IF EXISTS VOTE_BACKUP",
+                    "CREATE TABLE VOTE_BACKUP AS SELECT * FROM MPREG_VOTE");
+        }
+    }
+
+    void afterTakeover(RigNode holder) throws IOException, InterruptedException {
+        progress.accept(holder + " has taken over; fault of the database: " + due().label());
+        switch (due()) {
+            case SLOW, NONE -> {}
+            case AWAY -> {
+                network.cut((from, to) -> true);
+                TimeUnit.SECONDS.sleep(AWAY_SECONDS);
+                proxy.reset();
+            }
+            case EMPTIED -> forget(EMPTY);
+            case RESTORED -> forget(EMPTY, "INSERT INTO MPREG_VOTE SELECT * FROM VOTE_BACKUP");
+        }
+        heal();
+        takeovers++;
+    }
+
+    /* A database that forgets a claim before the running loser has read it may split the pair. */
+    private void forget(String... statements) throws IOException, InterruptedException {
+        TimeUnit.SECONDS.sleep(POLLS_SECONDS);
+        commit(statements);
+        TimeUnit.SECONDS.sleep(POLLS_SECONDS);
+    }
+
+    private void commit(String... statements) throws IOException {
+        try (Connection connection = direct.connect();
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            for (String sql : statements) {
+                statement.execute(sql);
+            }
+            connection.commit();
+        } catch (SQLException e) {
+            throw new IOException(e);
+        }
+    }
+
+    void heal() {
+        network.delay(Duration.ZERO);
+        network.heal();
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (network) {
+            if (own.isPresent()) {
+                own.get().close();
+            }
+        }
+    }
+}
