@@ -88,7 +88,7 @@ class RecordedRestTest extends RestFixture {
     /** The objects that come from hash tables, whose order differs from one JVM to the next. */
     private static final Pattern UNORDERED =
             Pattern.compile(
-                    "(?:\"(?:details|headers|registry|edges|routes|groups|nodes)\":\\[?|^(?=.*\"emptied\"))"
+                    "(?:\"(?:details|headers|registry|edges|routes|groups|nodes|takeover)\":\\[?|^(?=.*\"emptied\"))"
                             + FLAT_OBJECT
                             + "(?:,"
                             + FLAT_OBJECT

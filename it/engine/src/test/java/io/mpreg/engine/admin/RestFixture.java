@@ -7,7 +7,6 @@ import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.admin.spi.RestRequest;
 import io.mpreg.engine.admin.spi.RestResponse;
 import io.mpreg.engine.admin.spi.StreamedBody;
-import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.node.ConfigKeys;
 import io.mpreg.engine.node.LocalNode;
@@ -28,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,19 +66,25 @@ public abstract class RestFixture {
                 new SimulatedNodes(1, data, given -> configuration(given.identity().node()).node())
                         .inMemory();
         for (String id : ids) {
-            SimulatedGroup group = nodes.network().group(id);
-            LocalNode node = nodes.start(group);
-            NodeConfiguration configuration = configuration(id);
-            node.exchange().countPatterns(configuration.operator().topics());
-            doors.put(
-                    id,
-                    new Administration(
-                            node,
-                            configuration.node(),
-                            group.platform(),
-                            configuration.operator().effective(key -> "test")));
+            nodes.start(nodes.network().group(id));
+            administer(id);
         }
         pass(500);
+    }
+
+    /** Gives the present run of a node its REST API. */
+    void administer(String id) {
+        LocalNode node = nodes.node(id);
+        NodeConfiguration configuration = configuration(id);
+        node.exchange().countPatterns(configuration.operator().topics());
+        Optional.ofNullable(doors.remove(id)).ifPresent(Administration::close);
+        doors.put(
+                id,
+                new Administration(
+                        node,
+                        configuration.node(),
+                        nodes.platform(id),
+                        configuration.operator().effective(key -> "test")));
     }
 
     private NodeConfiguration configuration(String id) {

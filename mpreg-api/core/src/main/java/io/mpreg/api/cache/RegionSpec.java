@@ -131,9 +131,9 @@ public record RegionSpec(
 
     /** The rule for the atomic operations of a node that reaches no majority of its cluster. */
     public enum WithoutMajority {
-        /** Like SERVE in a cluster of two nodes, and like REFUSE in a larger one. */
+        /** Like SERVE in a cluster of two nodes without a witness, and otherwise like REFUSE. */
         AUTO,
-        /** They fail without effect, so one of two nodes cannot go on alone. */
+        /** They fail without effect, so one of two nodes goes on alone only with a witness. */
         REFUSE,
         /**
          * They go on, so each side of a cut has its own counter or lock. Their writes lose against

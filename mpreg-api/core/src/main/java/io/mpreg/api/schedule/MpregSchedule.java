@@ -39,8 +39,8 @@ public @interface MpregSchedule {
 
     /**
      * The prefix that makes a schedule's name the name of its queue. Such a queue gets three
-     * replicas if three nodes run when it is created. If it has none and its node fails, it begins
-     * empty on another node at once.
+     * replicas if three nodes, or two with a witness, run when it is created. If it has none and
+     * its node fails, it begins empty on another node at once.
      */
     String QUEUES = "mpreg-schedule.";
 

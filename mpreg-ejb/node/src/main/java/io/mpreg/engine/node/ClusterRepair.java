@@ -79,11 +79,25 @@ public final class ClusterRepair {
         }
         Map<Boolean, List<String>> moved =
                 groups.stream()
-                        .collect(Collectors.partitioningBy(group -> replicas.replace(group, node)));
+                        .collect(
+                                Collectors.partitioningBy(
+                                        group -> replicas.replace(group, node) || getsSeat(group)));
         return new Forgotten(
                 emptied,
                 Objects.requireNonNull(moved.get(true)),
                 Objects.requireNonNull(moved.get(false)));
+    }
+
+    /** Returns whether a group becomes whole without a further node, by the vote of a witness. */
+    private boolean getsSeat(String id) {
+        return cluster.members().size() == 2
+                && cluster.witness().allowsSeat()
+                && replicas.inUse().stream()
+                        .anyMatch(
+                                group ->
+                                        group.id().equals(id)
+                                                && group.size() == 3
+                                                && group.leader().isPresent());
     }
 
     /** Returns what {@link #recover} would do now. */

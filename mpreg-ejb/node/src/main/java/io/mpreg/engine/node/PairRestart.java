@@ -82,7 +82,7 @@ final class PairRestart {
                         one -> one.is(Condition.CATCHING_UP, Condition.NO_SEAT, Condition.NO_KEY));
     }
 
-    /* A partner that is absent, or stops too, has no condition. */
+    /* A partner that is absent, or stops too, has no condition. A split has its own remedy. */
     private List<PairNode> unablePartners() {
         List<PairNode> pair = pair();
         return pair.stream().anyMatch(this::isSelf)
@@ -91,7 +91,9 @@ final class PairRestart {
                                 one ->
                                         !isSelf(one)
                                                 && !one.possible()
-                                                && one.condition().isPresent())
+                                                && one.condition()
+                                                        .filter(its -> !its.isContained())
+                                                        .isPresent())
                         .toList()
                 : List.of();
     }

@@ -22,8 +22,8 @@ import java.util.Optional;
  *     waits for another node. A step of an atomic operation waits twice as long.
  * @param quorumTime {@code mpreg.cache.quorum-time}: how long after a start or the loss of a node a
  *     minority begins to serve atomic operations in {@code AUTO} regions. With 0, both sides of a
- *     partition serve. If unset, the only minority that serves is one node of two. See {@code
- *     docs/how-to/cache.md#atomic-operations}.
+ *     partition serve. If unset, the only minority that serves is one node of two without a
+ *     witness. See {@code docs/how-to/cache.md#atomic-operations}.
  */
 public record CoordinationSettings(
         ConflictResolver resolver,

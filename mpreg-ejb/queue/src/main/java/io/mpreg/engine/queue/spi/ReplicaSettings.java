@@ -11,11 +11,11 @@ import java.util.OptionalInt;
  * The settings of replicated queues.
  *
  * @param defaults {@code mpreg.queue.replicas}: the nodes that store a new durable queue,
- *     persistent name or federation queue: 1, 3, 5 or 7; {@code auto} for 3 from three nodes on,
- *     also for existing queues; or rules such as {@code scratch.#=1, orders.#=3}. The first match
- *     applies. A queue without a match gets 1, but that of an {@code @MpregSchedule} gets 3 while
- *     three nodes run. A plain number matches these queues too. See {@code
- *     docs/how-to/replication.md}.
+ *     persistent name or federation queue: 1, 3, 5 or 7; {@code auto} for 3 from three nodes on or
+ *     with a witness, also for existing queues; or rules such as {@code scratch.#=1, orders.#=3}.
+ *     The first match applies. A queue without a match gets 1, but that of an
+ *     {@code @MpregSchedule} gets 3 while three nodes run, or two with a witness. A plain number
+ *     matches these queues too. See {@code docs/how-to/replication.md}.
  * @param replaceAfter {@code mpreg.queue.replace-after}: the time after which a silent node's
  *     replicas move to other nodes, and its unreplicated queues start empty elsewhere. 0 means
  *     never.
