@@ -49,13 +49,18 @@ final class DatabaseProof {
         reading = errands.get();
     }
 
-    void step(List<Member> others, Function<Member, Progress> progress) {
+    void step(List<Member> others, Function<Member, Progress> progress, boolean casting) {
         proven.retainAll(others);
         misses.keySet().removeIf(one -> proven.contains(one) || !others.contains(one));
         Member self = context.cluster().self();
-        awaited = others.stream().anyMatch(one -> !progress.apply(one).proven.contains(self));
+        int at = context.cluster().members().indexOf(self);
+        // A holder writes in advance, as it may have lost the database when its partner returns.
+        awaited =
+                (casting && at != place)
+                        || others.stream()
+                                .anyMatch(one -> !progress.apply(one).proven.contains(self));
         if (awaited && writing.isDue(PAUSE_MS)) {
-            write(context.cluster().members().indexOf(self), holder(self));
+            write(at, holder(self));
         }
         if (reading.isDue(PAUSE_MS)) {
             others.stream()

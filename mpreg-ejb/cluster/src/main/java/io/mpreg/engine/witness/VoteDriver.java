@@ -50,6 +50,7 @@ final class VoteDriver {
     private final List<Long> seats = new ArrayList<>();
     private VoteState state;
     private StoredTurn.Receipt receipt;
+    private long offeredTurn;
     private long age;
     private long agedAt = Errand.NEVER;
     private long claimedAt = Errand.NEVER;
@@ -126,9 +127,9 @@ final class VoteDriver {
         cast(state.phase() == Phase.CASTING && isForced());
         force();
         if (state.phase() != Phase.OVERRULED) {
-            rows.poll(Math.min(state.polledTurn(), forced().turn()));
+            rows.poll(Math.max(offeredTurn, Math.min(state.polledTurn(), forced().turn())));
             rows.tellAge(forced().age());
-            proof.step(others, one -> peers.of(one).proof());
+            proof.step(others, one -> peers.of(one).proof(), casting);
             exchangeOffers(others);
             watchTurn(others);
             sweep();
@@ -236,8 +237,11 @@ final class VoteDriver {
     }
 
     private void accept(StoredTurn offered) {
-        if (state.wants(offered.turn())) {
-            state = state.accepted(offered.turn());
+        // The offering node may have lost the database, so this one raises the row for it.
+        offeredTurn = Math.max(offeredTurn, offered.turn());
+        VoteState before = state;
+        state = state.accepted(offered.turn());
+        if (!state.equals(before)) {
             if (offered.turn() >= receipt.turn()) {
                 receipt = new StoredTurn.Receipt(offered.store(), offered.turn());
             }

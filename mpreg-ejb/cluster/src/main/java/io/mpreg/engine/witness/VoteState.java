@@ -8,8 +8,8 @@ package io.mpreg.engine.witness;
  * phase      event                                              next phase
  * (start)    the stored turn is even                            UNARMED
  *            the stored turn is odd                             RESUMING
- * UNARMED,   it has reached the marks of an offer               ARMED, at the higher turn
- *  ARMED
+ * UNARMED,   it has reached the marks of an offer,              ARMED, at the higher turn
+ *  ARMED     and the row has reached its turn
  * ARMED      the row gives it the next turn, and nobody         CASTING, at that turn
  *            else is known to have had that
  * RESUMING   the row confirms its turn                          CASTING
@@ -26,8 +26,8 @@ package io.mpreg.engine.witness;
  *            only one on this node
  * </pre>
  *
- * <p>A node casts, offers and writes the row only for a turn that is on its disk. Run {@code
- * VoteModelTest} after any change here.
+ * <p>A node casts and offers only a turn that is on its disk. Run {@code VoteModelTest} after any
+ * change here.
  *
  * @param seen the highest turn of the row since the start; -1 before the first answer
  * @param taken the highest turn that another node is known to have had
@@ -73,7 +73,7 @@ record VoteState(Phase phase, long turn, long seen, long taken) {
     }
 
     boolean mayOffer() {
-        return phase.shares() && seen >= turn && turn < REVOKED;
+        return phase.shares() && turn < REVOKED;
     }
 
     /** Returns whether an offer of a turn would change this state. */
@@ -119,7 +119,7 @@ record VoteState(Phase phase, long turn, long seen, long taken) {
     }
 
     VoteState accepted(long offered) {
-        return wants(offered) ? to(Phase.ARMED, Math.max(turn, offered)) : this;
+        return wants(offered) && seen >= offered ? to(Phase.ARMED, Math.max(turn, offered)) : this;
     }
 
     VoteState released() {

@@ -224,6 +224,33 @@ class CastingVoteTest {
         assertThat(a.vote.casts()).isTrue();
     }
 
+    /* WildFly removes its data sources before it stops the node. */
+    @Test
+    void aHolderPassesItsTurnOnWithoutTheDatabase() {
+        pair.start();
+        kill(a);
+        b.loseDatabase();
+        start(a);
+        kill(b);
+        assertThat(a.vote.casts()).isTrue();
+    }
+
+    /* Otherwise an old copy of the holder would still find its turn confirmed. */
+    @Test
+    void aTurnIsAcceptedOnlyOnceTheRowHasIt() {
+        letAServeAlone();
+        a.loseDatabase();
+        a.index = 5;
+        start(b);
+        b.loseDatabase();
+        b.index = 5;
+        pair.settle();
+        assertThat(b.sees(b).turn()).isZero();
+        b.findDatabase();
+        pair.settle();
+        assertThat(b.condition()).isEqualTo(READY);
+    }
+
     @Test
     void aStoppingNodeMakesNoClaim() {
         pair.start();

@@ -252,6 +252,12 @@ final class VoteModel {
                 && (without == Without.MARKS || self.end() >= self.mark)) {
             self.vote = self.vote.accepted(self.offer);
             step("accepts");
+            raise(self.offer);
+            self.vote = self.vote.read(self.row, self.named);
+            step("raises the row for an offer");
+            raise(self.offer);
+            self.vote = self.vote.read(self.row, self.named).accepted(self.offer);
+            step("raises the row and accepts");
         }
     }
 
@@ -287,7 +293,9 @@ final class VoteModel {
 
     private VoteState restarted(VoteState vote) {
         VoteState next = VoteState.start(vote.turn(), vote.phase() == Phase.OVERRULED);
-        return without == Without.STARTING_UNARMED ? next.accepted(0) : next;
+        return without == Without.STARTING_UNARMED && next.phase() == Phase.UNARMED
+                ? new VoteState(Phase.ARMED, next.turn(), NONE, 0)
+                : next;
     }
 
     private void raise(long turn) {
