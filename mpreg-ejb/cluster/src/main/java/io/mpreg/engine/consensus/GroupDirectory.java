@@ -222,15 +222,21 @@ public final class GroupDirectory {
     public long votes(String id) {
         List<String> present = holders(id).stream().map(Member::node).toList();
         List<ReplicaId> members = find(id).map(group -> group.status.members()).orElse(List.of());
-        boolean seated = members.contains(ReplicaId.seat(cluster.standing().quorum().seat()));
+        boolean seated = isSeated(id);
         boolean third =
                 members.stream()
                         .filter(one -> present.contains(one.node()))
                         .anyMatch(
                                 one ->
-                                        members.contains(one.proxy())
+                                        (members.contains(one.proxy()) && leader(id).isPresent())
                                                 || (seated && canTakeOver(one.node())));
         return present.size() + (third ? 1L : 0);
+    }
+
+    /** Returns whether a group has the registry's present seat. */
+    boolean isSeated(String id) {
+        ReplicaId seat = ReplicaId.seat(cluster.standing().quorum().seat());
+        return find(id).filter(group -> group.status.members().contains(seat)).isPresent();
     }
 
     /** Returns whether a member has the seat's vote, or could win it now. */

@@ -105,7 +105,10 @@ public final class StoreHealing {
             ReplicaCondition condition = replica.condition();
             directory.mark(Mark.ABSTAINS, group, condition.abstains());
             directory.mark(Mark.ORPHANED, group, condition.orphaned());
-            replica.abandoned(isAbandoned(group) && directory.holders(group).size() == 1);
+            replica.abandoned(
+                    isAbandoned(group)
+                            && (directory.holders(group).size() == 1
+                                    || !directory.isSeated(group)));
             caughtUp &= condition.caughtUp() || isAbandoned(group);
             if (condition.wedged() && canSpare(group)) {
                 LOG.log(

@@ -5,6 +5,7 @@ import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
+import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.raft.RaftReplica.LogEnd;
 import java.util.HashMap;
@@ -101,7 +102,11 @@ final class ElectionGuard {
     /** Returns whether so many voters are lost that no leader can ever be elected. */
     boolean isOrphaned() {
         return node.leader() == null
-                && 2 * node.remoteVotingMembers().stream().filter(lost::contains).count()
-                        >= node.votingMemberCount();
+                && !Quorum.isMajority(
+                        node.votingMemberCount()
+                                - node.remoteVotingMembers().stream()
+                                        .filter(lost::contains)
+                                        .count(),
+                        node.votingMemberCount());
     }
 }

@@ -12,8 +12,8 @@ import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.consensus.spi.ReplicatedMachine;
-import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.engine.time.DedicatedLoop;
+import io.mpreg.wire.bin.BinaryReader;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Comparator;
@@ -135,7 +135,7 @@ public final class RaftReplica {
     }
 
     /**
-     * Sets whether the group is of no use, and has no other replica. It then holds up no failover.
+     * Sets whether the group is of no use, and cannot be led again. It then holds up no failover.
      */
     public void abandoned(boolean now) {
         vote.abandoned(now);

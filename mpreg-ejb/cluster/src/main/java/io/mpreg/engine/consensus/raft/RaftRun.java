@@ -136,7 +136,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         FileFetch blocks = new FileFetch(host.cluster(), identity.group(), node, machine.files());
         fetch = new SnapshotFetch(host, log, node, links, machine.files(), blocks);
         guard = new ElectionGuard(node, host.age());
-        seat = new Seat(host, node);
+        seat = new Seat(host, node, guard);
         repair = new GapRepair(node, machine.files(), blocks);
         snapshots = new SnapshotSchedule(log, machine);
     }
@@ -177,7 +177,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
 
     /* MicroRaft is in the middle of sending, so the answer is a task of its own. */
     private void askSeat(ReplicaId voter, RaftMessage request) {
-        if (seat.answers(voter, request)) {
+        if (seat.answers(voter)) {
             submit(() -> Optional.ofNullable(seat.answer(voter, request)).ifPresent(this::deliver));
         }
     }

@@ -68,7 +68,7 @@ final class ReplicaVote implements VoteParticipant {
         leading = null;
     }
 
-    /** Sets whether the group is of no use, and has no other replica. */
+    /** Sets whether the group is of no use, and cannot be led again. */
     void abandoned(boolean now) {
         abandoned = now;
     }
@@ -107,7 +107,7 @@ final class ReplicaVote implements VoteParticipant {
 
     @Override
     public long seat() {
-        return abandoned ? 0 : voters.seat;
+        return abandoned && overdueAt != NEVER ? 0 : voters.seat;
     }
 
     @Override

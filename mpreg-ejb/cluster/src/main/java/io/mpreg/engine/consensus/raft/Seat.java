@@ -20,25 +20,24 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Used by the replica's thread, which must deliver an answer in the same task.
  * So marks that it takes after the casting has ended cover all answers.
  */
-record Seat(ReplicaHost host, LibraryNode node) {
+record Seat(ReplicaHost host, LibraryNode node, ElectionGuard guard) {
 
-    /** Returns whether this replica answers a request to such a voter now. */
-    boolean answers(ReplicaId voter, RaftMessage request) {
+    /** Returns whether this replica answers for such a voter now. */
+    boolean answers(ReplicaId voter) {
         if (voter.isSeat()) {
             return host.cluster().witness().casts(voter.token());
         }
-        // An old copy of the log may have a proxy that the group has ended since.
-        return voter.equals(RaftMember.of(request.getSender()).proxy())
-                && !host.age().isOutdated()
-                && (!(request instanceof PreVoteRequest)
-                        || (host.cluster().standing().isCurrent() && host.age().isJudged()));
+        // An old copy of the log may have a proxy that the group has ended since. So after a start
+        // the other node must have elected or led this replica.
+        return voter.equals(RaftMember.of(node.api().getLocalEndpoint()).proxy())
+                && guard.hasCaughtUp();
     }
 
     /** Returns the answer to a request of this replica, or null for silence. */
     @Nullable RaftFrame answer(ReplicaId voter, RaftMessage request) {
         // The time is read first, so that no lease begins after the casting has ended.
         long stamp = RaftFrame.isFromLeader(request) ? node.millis() : 0;
-        RaftMessage reply = answers(voter, request) ? reply(new RaftMember(voter), request) : null;
+        RaftMessage reply = answers(voter) ? reply(new RaftMember(voter), request) : null;
         return reply == null
                 ? null
                 : new RaftFrame(false, false, false, false, stamp, 0, node.lastIndex(), reply);
