@@ -184,9 +184,9 @@ class RestPairTest extends RestFixture {
         assertThat(alerts())
                 .singleElement()
                 .asString()
-                .contains("WARNING", "cannot use the database");
+                .contains("WARNING", "cannot use its database");
         assertThat(scrape()).contains("mpreg_takeover_possible 0");
-        assertThat(reasonsToStay("a")).contains("node 'b' cannot use the database");
+        assertThat(reasonsToStay("a")).contains("node 'b' cannot use its database");
         nodes.leave("a");
         nodes.leave("b");
         launch("a", "b");
