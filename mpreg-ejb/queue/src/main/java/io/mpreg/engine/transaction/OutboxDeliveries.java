@@ -45,6 +45,7 @@ final class OutboxDeliveries {
     private final DeferredSends store;
     private final DeliveredIds ids;
     private final EarlyCommits early;
+    private final TransactionMembers members;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ended = lock.newCondition();
     private final Set<Ulid> inFlight = new HashSet<>();
@@ -57,7 +58,12 @@ final class OutboxDeliveries {
             Collections.synchronizedMap(RecentMap.lastAdded(MAX_UNFINISHED));
 
     OutboxDeliveries(
-            OperationRunner runner, DeferredSends store, DeliveredIds ids, EarlyCommits early) {
+            OperationRunner runner,
+            DeferredSends store,
+            DeliveredIds ids,
+            EarlyCommits early,
+            TransactionMembers members) {
+        this.members = members;
         this.early = early;
         this.runner = runner;
         this.store = store;
@@ -102,13 +108,23 @@ final class OutboxDeliveries {
             Refusals refusals) {
         Set<String> undeclared = early.undeclared(sender.application());
         boolean guaranteed = OperationRunner.hasGuaranteed(operations);
+        boolean yields = members.mayBeOutvoted();
         for (DeferredOperation one : operations) {
             boolean stored =
                     ids.contains(one.id())
                             || (one instanceof DeferredOperation.Publish
                                     && (ids.contains(namesId(one))
                                             || unfinished.containsKey(one.id())));
-            if (OperationRunner.isDispatched(one) ? ids.contains(dispatchId(one)) : stored) {
+            if (yields && !(one instanceof DeferredOperation.Invalidate)) {
+                // A row that stayed with this node would hold up its partner's rows of the same
+                // key.
+                refusals.add(
+                        one,
+                        MpregException.of(
+                                ErrorCode.UNAVAILABLE,
+                                "this node has no majority; deliver it again later, or through the other node of the pair",
+                                Map.of("yields", true)));
+            } else if (OperationRunner.isDispatched(one) ? ids.contains(dispatchId(one)) : stored) {
                 duplicates.increment();
             } else if (EarlyCommits.target(one).filter(undeclared::contains).isPresent()) {
                 refusals.add(

@@ -77,7 +77,7 @@ public final class TransactionEngine implements AutoCloseable {
                                                 memory)));
         table = new TransactionTable(services, platform);
         ids = new DeliveredIds(account, memory.limit());
-        deliveries = new OutboxDeliveries(runner, store, ids, services.early());
+        deliveries = new OutboxDeliveries(runner, store, ids, services.early(), services.members());
         RecoveredTransactions recovered = new RecoveredTransactions(services, deliveries);
         store.drainRecovered(note -> TransactionNotes.read(note, recovered));
         recovered.transactions.values().forEach(table::resume);

@@ -230,7 +230,12 @@ final class OutboxRelay {
                     refused.refused(row.operation(), refusal);
                     hold(row.head, refusal);
                 }
-                if (Boolean.TRUE.equals(refusal.details().get("uncertain"))
+                if (Boolean.TRUE.equals(refusal.details().get("yields"))) {
+                    // The rows must age, so that a server whose node has the majority takes them
+                    // over.
+                    parked.clear();
+                    takeoverFrom = millis.getAsLong() + RECOVERY_MS;
+                } else if (Boolean.TRUE.equals(refusal.details().get("uncertain"))
                         && parked.add(row.head.sequence())) {
                     newlyParked.add(row.head.sequence());
                 }
