@@ -127,7 +127,10 @@ class ReleasedClusterDataTest {
                                             "orders.eu",
                                             QueueMessage.of("new"),
                                             SendStrategy.FANOUT_ALL));
-            nodes.idle(Duration.ofMinutes(1));
+            nodes.eventually(
+                    () ->
+                            assertThat(early)
+                                    .allMatch(stage -> stage.toCompletableFuture().isDone()));
             assertThat(early)
                     .allSatisfy(
                             stage ->

@@ -1,7 +1,6 @@
 package io.mpreg.engine.time;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
@@ -12,9 +11,7 @@ import java.util.PriorityQueue;
 public final class VirtualTime implements Clock, Timers {
 
     private final long startMillis;
-    private final PriorityQueue<Task> tasks =
-            new PriorityQueue<>(
-                    Comparator.comparingLong((Task t) -> t.due).thenComparingLong(t -> t.order));
+    private final PriorityQueue<Task> tasks = new PriorityQueue<>();
     private long nanos;
     private long order;
 
@@ -87,7 +84,7 @@ public final class VirtualTime implements Clock, Timers {
         return tasks.remove(task);
     }
 
-    private static final class Task {
+    private static final class Task implements Comparable<Task> {
         private final long due;
         private final long order;
         private final Runnable action;
@@ -96,6 +93,13 @@ public final class VirtualTime implements Clock, Timers {
             this.due = due;
             this.order = order;
             this.action = action;
+        }
+
+        @Override
+        public int compareTo(Task other) {
+            return due != other.due
+                    ? Long.compare(due, other.due)
+                    : Long.compare(order, other.order);
         }
     }
 }

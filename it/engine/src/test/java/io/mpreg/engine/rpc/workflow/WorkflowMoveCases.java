@@ -193,6 +193,13 @@ abstract class WorkflowMoveCases {
         return ids;
     }
 
+    /* Idle minutes are costly, so the clock jumps once the work is done. */
+    private void outlastResults() {
+        lab.pass(15_000);
+        lab.network().time().skip(Duration.ofSeconds(165));
+        lab.pass(20_000);
+    }
+
     void assertEachRanOnce(List<String> ids) {
         assertThat(calls)
                 .containsExactlyInAnyOrderElementsOf(
@@ -238,14 +245,14 @@ abstract class WorkflowMoveCases {
         lab.running().stream()
                 .limit(1)
                 .forEach(node -> ids.forEach(id -> lab.await(publish(node, id, "paid"))));
-        lab.pass(200_000);
+        outlastResults();
         assertThat(calls.stream().anyMatch(call -> call.endsWith("paid")))
                 .isEqualTo(victims.size() == 1);
         lab.start(nodes.split(""));
         victims.forEach(this::provide);
         lab.pass(20_000);
         ids.forEach(id -> lab.await(publish("b", id, "paid")));
-        lab.pass(200_000);
+        outlastResults();
 
         assertEachRanOnce(ids);
         assertThat(lab.blocking(() -> rpc("a").workflows(WorkflowQuery.all())).workflows())
