@@ -1,17 +1,10 @@
 package io.mpreg.engine.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
-import io.mpreg.api.MpregException;
-import io.mpreg.api.lock.FencedLock;
-import io.mpreg.api.lock.LockSpec;
-import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.SeedRun;
 import io.mpreg.engine.consensus.HeapDisk;
-import io.mpreg.history.AuditResult;
-import io.mpreg.history.CounterAudit;
-import io.mpreg.history.LockAudit;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,8 +25,6 @@ class LockSimulationTest {
 
     private static final int[] SIZES = {3, 3, 2, 5, 3, 1};
     private static final int FAULTS = 8;
-    private static final Duration TTL = Duration.ofSeconds(3);
-    private static final Duration MAX_WAIT = Duration.ofSeconds(4);
 
     @Test
     void aLockHasOneHolderAndACounterGivesNoValueTwice() {
@@ -50,19 +41,14 @@ class LockSimulationTest {
         assertThat(totals.get("additions")).isPositive();
     }
 
-    private record Holder(FencedLock lock, LockAudit.Attempt attempt) {}
-
     private static final class Scenario {
         private final LockSteps lab;
         private final SplittableRandom random;
         private final SeedRun report;
         private final List<String> ids;
-        private final LockAudit lock;
-        private final CounterAudit counter = new CounterAudit();
-        private final List<Holder> holders = new ArrayList<>();
+        private final LockLoad load;
         private final List<String> story = new ArrayList<>();
         private final Set<String> asleep = new HashSet<>();
-        private int grants;
 
         Scenario(LockSteps lab, long seed, SeedRun report) {
             this.lab = lab;
@@ -70,14 +56,14 @@ class LockSimulationTest {
             this.report = report;
             this.ids =
                     List.of("a", "b", "c", "d", "e").subList(0, SIZES[(int) (seed % SIZES.length)]);
-            this.lock = new LockAudit(lab.network().time()::nanos, TTL.plus(MAX_WAIT));
+            this.load = new LockLoad(lab, random);
         }
 
         void run() {
             lab.form(ids.toArray(String[]::new));
             for (int i = 0; i < FAULTS; i++) {
                 traffic(random.nextInt(500));
-                lock.disturbed();
+                load.disturbed();
                 if (i > 0 && ids.size() >= 3 && random.nextInt(3) == 0) {
                     report.count("faults", 1);
                     if (random.nextBoolean()) {
@@ -102,16 +88,8 @@ class LockSimulationTest {
                 restore();
             }
             traffic(5_000);
-            List.copyOf(holders).forEach(this::release);
-            check("grants", lock.check());
-            check("additions", counter.check());
+            assertAll("after " + story, () -> load.check(report::count));
             assertThat(lab.counters(anyOf(ids)).increment("n")).isPositive();
-        }
-
-        private void check(String what, AuditResult result) {
-            assertThat(result.violations()).as("%s after %s", what, story).isEmpty();
-            report.count(what, result.succeeded());
-            report.count("uncertain " + what, result.uncertain());
         }
 
         private String anyOf(List<String> nodes) {
@@ -130,7 +108,7 @@ class LockSimulationTest {
             report.count("faults", 1);
             // The fault meets requests at every stage.
             for (int i = 0; i < 4; i++) {
-                request();
+                load.request(awake());
                 lab.pass(random.nextInt(3));
             }
             switch (kind) {
@@ -233,21 +211,9 @@ class LockSimulationTest {
             }
         }
 
-        /* A node that has ended tells its holders nothing, so they have to ask, also while a fault blocks. */
-        private void watch(Holder holder) {
-            if (!holder.lock.isHeld()) {
-                holder.attempt.ended();
-            } else {
-                lab.network().time().schedule(Duration.ofMillis(50), () -> watch(holder));
-            }
-        }
-
         private void idle(int millis) {
             for (int passed = 0; passed < millis; passed += 100) {
-                holders.stream()
-                        .filter(holder -> !holder.lock.isHeld())
-                        .toList()
-                        .forEach(this::release);
+                load.releaseLost();
                 lab.pass(100);
             }
         }
@@ -265,13 +231,12 @@ class LockSimulationTest {
                 traffic(500);
             }
             assertThat(isWhole()).as("whole after %s", story).isTrue();
-            lock.recovered();
-            int before = grants;
-            List.copyOf(holders).forEach(this::release);
-            for (int round = 0; round < 60 && grants == before; round++) {
+            load.recovered();
+            long since = lab.network().time().nanos();
+            for (int round = 0; round < 60 && !load.hasServedSince(since); round++) {
                 traffic(500);
             }
-            assertThat(grants).as("grants after %s", story).isGreaterThan(before);
+            assertThat(load.hasServedSince(since)).as("grants after %s", story).isTrue();
         }
 
         private boolean isWhole() {
@@ -286,81 +251,13 @@ class LockSimulationTest {
 
         private void traffic(int millis) {
             for (int passed = 0; passed < millis; passed += 100) {
-                request();
-                for (Holder holder : List.copyOf(holders)) {
-                    if (!holder.lock.isHeld()
-                            || random.nextInt(holder.lock.fence() % 5 == 0 ? 80 : 2) == 0) {
-                        release(holder);
-                    }
-                }
+                load.step(awake());
                 lab.pass(100);
             }
         }
 
-        /* An interrupted thread does not wait for the release. */
-        private void release(Holder holder) {
-            holders.remove(holder);
-            holder.attempt.ended();
-            Thread.currentThread().interrupt();
-            holder.lock.close();
-            Thread.interrupted();
-        }
-
-        private void request() {
-            List<String> awake = lab.running().stream().filter(id -> !asleep.contains(id)).toList();
-            if (awake.isEmpty()) {
-                return;
-            }
-            String id = anyOf(awake);
-            var addition = counter.adding(1);
-            lab.counters(id)
-                    .addAsync("n", 1)
-                    .whenComplete(
-                            (value, failure) -> {
-                                if (failure == null) {
-                                    addition.returned(value);
-                                } else if (Futures.unwrap(failure) instanceof MpregException e
-                                        && Boolean.FALSE.equals(e.details().get("uncertain"))) {
-                                    addition.refused();
-                                }
-                            });
-            if (random.nextInt(3) == 0) {
-                acquire(id);
-            }
-        }
-
-        private void acquire(String id) {
-            LockAudit.Attempt attempt = lock.acquiring(id);
-            long began = lab.network().time().nanos();
-            Duration wait =
-                    random.nextBoolean()
-                            ? Duration.ZERO
-                            : Duration.ofMillis(random.nextLong(MAX_WAIT.toMillis()));
-            lab.locks(id)
-                    .acquireAsync(LockSpec.of("l").ttl(TTL).waitFor(wait))
-                    .whenComplete(
-                            (result, failure) -> {
-                                boolean outlastedALease =
-                                        lab.network().time().nanos() - began >= TTL.toNanos();
-                                if (failure != null || (result.isEmpty() && outlastedALease)) {
-                                    attempt.ended();
-                                } else if (result.isEmpty()) {
-                                    attempt.refused();
-                                } else {
-                                    FencedLock granted = result.get();
-                                    // A node that has slept since the grant hands out a lock that
-                                    // is lost already.
-                                    if (!granted.isHeld()) {
-                                        attempt.ended();
-                                    }
-                                    attempt.granted(granted.fence());
-                                    grants++;
-                                    granted.onLost(attempt::ended);
-                                    Holder holder = new Holder(granted, attempt);
-                                    holders.add(holder);
-                                    watch(holder);
-                                }
-                            });
+        private List<String> awake() {
+            return lab.running().stream().filter(id -> !asleep.contains(id)).toList();
         }
     }
 }

@@ -32,9 +32,17 @@ public final class SeedRun {
 
     /** Runs a scenario that is costlier: {@code preset} seeds for every 300 of the others. */
     public static Map<String, Long> all(String name, int preset, Scenario scenario) {
+        return run(name, Math.max(1, Long.getLong("seeds", IN_BUILD) * preset / USUAL), scenario);
+    }
+
+    /** Runs a scenario for all seeds of a long run, but only for a few in a build. */
+    public static Map<String, Long> allOrFew(String name, int few, Scenario scenario) {
+        return run(name, Long.getLong("seeds", few), scenario);
+    }
+
+    private static Map<String, Long> run(String name, long seeds, Scenario scenario) {
         SeedRun report = new SeedRun();
         long first = Long.getLong("seed", 1);
-        int seeds = (int) Math.max(1, Long.getLong("seeds", IN_BUILD) * preset / USUAL);
         for (long seed = first; seed < first + seeds; seed++) {
             try {
                 scenario.run(seed, report);

@@ -1,29 +1,22 @@
 package io.mpreg.engine.queue.replica;
 
 import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
-import io.mpreg.api.MpregClient;
-import io.mpreg.api.queue.Consumer;
-import io.mpreg.api.queue.Delivery;
-import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.api.queue.QueueStats;
-import io.mpreg.api.queue.Refusal;
-import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.cluster.SeedRun;
 import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.consensus.HeapDisk;
-import io.mpreg.history.QueueAudit;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** A queue with three replicas on four nodes, with senders and consumers on all, under faults. */
-class FaultRun {
+final class FaultRun {
     static final List<String> NODES = List.of("a", "b", "c", "d");
 
     enum Fault {
@@ -44,21 +37,25 @@ class FaultRun {
         FULL_DISK
     }
 
-    final QueueAudit audit = new QueueAudit();
+    final QueueLoad traffic;
     final List<String> faults = new ArrayList<>();
     final ReplicaSteps lab;
     private final Random random;
     private final SimulatedNetwork network;
-    private final Map<MpregClient, Consumer> consumers = new HashMap<>();
+
     private String paused = "";
 
-    FaultRun(ReplicaSteps lab, QueueSpec.Builder queue) {
+    FaultRun(ReplicaSteps lab) {
+        this(lab, asleep -> new QueueLoad(lab, QueueSpec.builder(QUEUE), asleep));
+    }
+
+    FaultRun(ReplicaSteps lab, Function<Predicate<String>, QueueLoad> load) {
         this.lab = lab;
         random = lab.random;
         network = lab.network();
         NODES.forEach(this::start);
         lab.pass(200);
-        lab.queues("a").create(queue.replicas(3).maxRetries(1_000).backoff(Duration.ZERO).build());
+        traffic = load.apply(id -> id.equals(paused));
         lab.awaitHealth();
         network.loss(random.nextBoolean() ? 0 : 0.02);
         // At a distance, several entries are in flight.
@@ -144,9 +141,22 @@ class FaultRun {
                         .contains(fault)
                 || random.nextBoolean()) {
             lab.awaitHealth();
-            consume(random.nextInt(4) > 0);
+            // Without consumers a backlog grows, which snapshots must carry.
+            lab.running().forEach(random.nextInt(4) > 0 ? traffic::attach : traffic::detach);
             load(random.nextInt(1_000));
         }
+    }
+
+    void loseStreamFiles() {
+        lab.awaitHealth();
+        String victim = lab.random.nextBoolean() ? lab.leader() : any();
+        faults.add("LOSE_STREAM_FILES " + victim);
+        lab.cutPower(victim);
+        lab.disks().replicas.get(victim).loseStreams();
+        load(lab.random.nextInt(2_000));
+        repair();
+        // The next fault meets the fetch.
+        load(lab.random.nextInt(1_000));
     }
 
     private HeapDisk disk(String id) {
@@ -220,83 +230,23 @@ class FaultRun {
             lab.pass(95);
             for (int i = random.nextInt(6); i > 0; i--) {
                 lab.pass(random.nextInt(4));
-                send(any());
+                traffic.send(any());
             }
         }
         lab.advance(Duration.ofNanos(random.nextInt(4_000_000)));
     }
 
-    private void send(String id) {
-        if (!lab.running().contains(id) || id.equals(paused)) {
-            return;
-        }
-        String key = "k" + random.nextInt(3);
-        int number = audit.sending(id, key);
-        var unused =
-                lab.queues(id)
-                        .sendAsync(QUEUE, message(number).orderingKey(key))
-                        .thenAccept(receipt -> confirmed(number, receipt));
-    }
-
-    QueueMessage message(int number) {
-        return QueueMessage.of(number);
-    }
-
-    void confirmed(int number, SendReceipt receipt) {
-        audit.confirmed(number);
-    }
-
-    void delivered(Delivery<Integer> delivery) {
-        audit.delivered(delivery.body());
-    }
-
-    /* Without consumers a backlog grows, which snapshots must carry. */
-    void consume(boolean wanted) {
-        consumers.keySet().retainAll(lab.running().stream().map(lab::application).toList());
-
-        for (String id : lab.running()) {
-            MpregClient client = lab.application(id);
-            if (!wanted) {
-                Optional.ofNullable(consumers.remove(client)).ifPresent(Consumer::close);
-            } else if (!consumers.containsKey(client)) {
-                consumers.put(
-                        client,
-                        client.queues()
-                                .consume(QUEUE, Integer.class, delivery -> receive(id, delivery)));
-            }
-        }
-    }
-
-    private void receive(String id, Delivery<Integer> delivery) {
-        if (id.equals(paused)) {
-            // The delivery may have left the queue before the pause.
-            network.time().schedule(Duration.ofMillis(20), () -> delivery.nack(Refusal.release()));
-            return;
-        }
-        int number = delivery.body();
-        delivered(delivery);
-        var unused =
-                delivery.ack()
-                        .thenAccept(
-                                settled -> {
-                                    if (settled) {
-                                        audit.acknowledged(number);
-                                    }
-                                });
-    }
-
-    QueueAudit.Totals finish() {
+    /** Ends the faults with a last load that all nodes consume. */
+    void finish() {
         lab.awaitHealth();
-        consume(true);
+        lab.running().forEach(traffic::attach);
         load(500);
-        lab.pass(5_000);
-        lab.until(
-                "an empty queue after " + faults,
-                60,
-                () -> {
-                    QueueStats stats = lab.queues(lab.leader()).info(QUEUE).orElseThrow().stats();
-                    return stats.depth() + stats.inFlight() == 0;
-                });
-        return audit.totals();
+    }
+
+    void check(SeedRun report) {
+        finish();
+        assertAll("after " + faults, () -> traffic.check(report::count));
+        report.count("faults", faults.size());
+        report.count("terms", lab.group().term());
     }
 }

@@ -29,7 +29,8 @@ public final class ReplicaSteps extends SimulatedNodes {
     public static final String QUEUE = "orders";
 
     public final Random random = disks().random;
-    final LoggedProblems log = new LoggedProblems(network().time(), "io.mpreg", "io.microraft");
+    public final LoggedProblems log =
+            new LoggedProblems(network().time(), "io.mpreg", "io.microraft");
 
     /** Creates a cluster whose replicas take a snapshot after every 16 KiB. */
     public ReplicaSteps(long seed, Map<String, String> keys) {
@@ -138,8 +139,12 @@ public final class ReplicaSteps extends SimulatedNodes {
     }
 
     public ReplicaGroup group() {
+        return group(QUEUE);
+    }
+
+    ReplicaGroup group(String queue) {
         return replicas().groups().stream()
-                .filter(group -> group.queues().contains(QUEUE))
+                .filter(group -> group.queues().contains(queue))
                 .findAny()
                 .orElseThrow();
     }
@@ -157,9 +162,13 @@ public final class ReplicaSteps extends SimulatedNodes {
 
     /** Hands the leadership of {@link #QUEUE} to one of its replicas. */
     public void lead(String id) {
+        lead(QUEUE, id);
+    }
+
+    void lead(String queue, String id) {
         awaitHealth();
-        replicas().place(QUEUE, group().nodes(), Optional.of(id));
-        until(id + " as leader", 30, () -> group().leader().equals(Optional.of(id)));
+        replicas().place(queue, group(queue).nodes(), Optional.of(id));
+        until(id + " as leader", 30, () -> group(queue).leader().equals(Optional.of(id)));
         awaitHealth();
     }
 

@@ -1,13 +1,9 @@
 package io.mpreg.engine.queue.replica;
 
-import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.cluster.SeedRun;
 import io.mpreg.engine.queue.replica.FaultRun.Fault;
-import io.mpreg.history.QueueAudit;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,21 +24,11 @@ class ReplicationSimulationTest {
                 (seed, report) -> {
                     try (ReplicaSteps lab =
                             new ReplicaSteps(seed, Map.of("mpreg.queue.replace-after", "12s"))) {
-                        FaultRun run = new FaultRun(lab, QueueSpec.builder(QUEUE));
+                        FaultRun run = new FaultRun(lab);
                         for (int i = 0; i < FAULTS; i++) {
                             run.strikeAny();
                         }
-                        QueueAudit.Totals totals = run.finish();
-                        assertThat(List.of(totals.missing(), totals.back(), totals.outOfOrder()))
-                                .as("%s after %s", totals, run.faults)
-                                .containsOnly(0L);
-                        assertThat(run.audit.violations()).isEmpty();
-                        assertThat(totals.confirmed()).isPositive();
-                        report.count("faults", FAULTS);
-                        report.count("confirmed", totals.confirmed());
-                        report.count("unconfirmed", totals.sent() - totals.confirmed());
-                        report.count("redelivered", totals.redelivered());
-                        report.count("terms", lab.group().term());
+                        run.check(report);
                     }
                 });
     }
@@ -50,13 +36,14 @@ class ReplicationSimulationTest {
     @Test
     void theAuditNoticesDisksThatLoseFlushedWrites() {
         try (ReplicaSteps lab = new ReplicaSteps(1, Map.of())) {
-            FaultRun run = new FaultRun(lab, QueueSpec.builder(QUEUE));
+            FaultRun run = new FaultRun(lab);
 
             lab.disks().replicas.values().forEach(disk -> disk.losePowerAfter(0, () -> {}));
             run.load(1_000);
             run.strike(Fault.KILL_ALL);
-            assertThat(run.finish().missing()).isPositive();
-            assertThat(run.audit.violations()).isNotEmpty();
+            run.finish();
+            assertThat(run.traffic.drain().missing()).isPositive();
+            assertThat(run.traffic.audit.violations()).isNotEmpty();
         }
     }
 }
