@@ -22,10 +22,13 @@ public enum LedgerFault {
     CUT,
     PAUSE;
 
-    /** Returns the faults of a list such as {@code kill,full-queue}; all for an empty one. */
+    /**
+     * Returns the faults of a list such as {@code kill,full-queue}; for an empty one, all but cut
+     * and pause, which are for a pair.
+     */
     public static List<LedgerFault> parse(String list) {
         return list.isBlank()
-                ? List.of(values())
+                ? Stream.of(values()).filter(fault -> fault != CUT && fault != PAUSE).toList()
                 : Options.names(list).stream().map(LedgerFault::of).toList();
     }
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** The ledger on the test kit and PostgreSQL. The module's README has the properties. */
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.TestFactory;
 class KitLedgerTest {
 
     private static final boolean SAGAS_ONLY = Boolean.getBoolean("ledger.sagas-only");
+
+    private static final int[] SIZES = {3, 1, 1, 2, 1, 1};
 
     private static DatabaseServer database;
     private static Tables tables;
@@ -54,11 +57,14 @@ class KitLedgerTest {
         database.close();
     }
 
-    /** The seeds take the faults in turn. A fault has three nodes at every third of its turns. */
+    /**
+     * The seeds take the faults in turn. A fault has three nodes at every sixth of its turns, and a
+     * pair as often.
+     */
     @TestFactory
     Stream<DynamicTest> everyDurableMethodTakesEffectOnce() {
-        String chosen = System.getProperty("ledger.faults", "");
-List<LedgerFault> faults = LedgerFault.parse(chosen).stream().filter(fault -> fault != LedgerFault.PAUSE || !chosen.isBlank())
+        List<LedgerFault> faults =
+                LedgerFault.parse(System.getProperty("ledger.faults", "")).stream()
                         .filter(fault -> !(SAGAS_ONLY && fault.needsEntries()))
                         .toList();
         int first = Integer.getInteger("ledger.first", 0);
@@ -66,11 +72,18 @@ List<LedgerFault> faults = LedgerFault.parse(chosen).stream().filter(fault -> fa
                 .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed, faults)));
     }
 
+    /* With this seed, the loser's node has parked rows that the winner must take over. */
+    @Test
+    void allWorkGoesOnAtTheWinnerOfAPairsCut() throws SQLException {
+        run(1, List.of(LedgerFault.CUT), 2);
+    }
+
     private static void run(int seed, List<LedgerFault> faults) throws SQLException {
-        int nodes =
-                Integer.getInteger(
-                        "ledger.nodes",
-                        (seed / faults.size() + seed % faults.size()) % 3 == 0 ? 3 : 1);
+        int size = SIZES[(seed / faults.size() + seed % faults.size()) % SIZES.length];
+        run(seed, faults, Integer.getInteger("ledger.nodes", size));
+    }
+
+    private static void run(int seed, List<LedgerFault> faults, int nodes) throws SQLException {
         int rounds = Integer.getInteger("ledger.rounds", 1);
         List<String> schedule = new ArrayList<>();
         Supplier<String> title = () -> "seed %d, nodes %d, %s".formatted(seed, nodes, schedule);

@@ -1,8 +1,5 @@
 package io.mpreg.ledger;
 
-import io.mpreg.engine.gate.Action;
-import io.mpreg.api.MpregException;
-import io.mpreg.bench.UsageException;
 import com.arjuna.ats.jta.common.JTAEnvironmentBean;
 import com.arjuna.ats.jta.common.jtaPropertyManager;
 import io.agroal.api.AgroalDataSource;
@@ -12,8 +9,11 @@ import io.agroal.api.security.NamePrincipal;
 import io.agroal.api.security.SimplePassword;
 import io.agroal.narayana.NarayanaTransactionIntegration;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
+import io.mpreg.bench.UsageException;
 import io.mpreg.bench.server.Database;
 import io.mpreg.bench.server.TestUsers;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.ledger.app.Desk;
 import io.mpreg.ledger.app.Entry;
 import io.mpreg.ledger.app.PartnerService;
@@ -72,6 +72,9 @@ final class KitSite implements Site, AutoCloseable {
         CURRENT.set(new Surroundings(pool, partners, trap));
         Map<String, String> keys = new HashMap<>(NODE_KEYS);
         keys.putAll(Site.applicationKeys(System.getProperty("ledger.edition", "0.5"), DATA_SOURCE));
+        if (nodes == 2) {
+            keys.put("mpreg.cluster.witness", DATA_SOURCE);
+        }
         cluster = TestCluster.start(nodes, keys, beans(first));
     }
 
@@ -110,6 +113,11 @@ final class KitSite implements Site, AutoCloseable {
     @Override
     public int nodes() {
         return cluster.nodes().size();
+    }
+
+    @Override
+    public boolean hasFailover() {
+        return nodes() > 1;
     }
 
     @Override
@@ -175,16 +183,31 @@ final class KitSite implements Site, AutoCloseable {
         cluster.nodes().get(node).restart();
     }
 
-    @Override public boolean isServing(int node) {
-try { return cluster.nodes().get(node).client().counters().increment("probe") > 0; } catch (MpregException withoutMajority) { return false; } }
+    @Override
+    public boolean isServing(int node) {
+        try {
+            return cluster.nodes().get(node).client().counters().increment("probe") > 0;
+        } catch (MpregException withoutMajority) {
+            return false;
+        }
+    }
 
-@Override public void pause(int node) { throw new UsageException("the test kit cannot pause a node; use it/bench/bench ledger"); }
+    @Override
+    public void pause(int node) {
+        throw new UsageException("the test kit cannot pause a node; use it/bench/bench ledger");
+    }
 
-@Override public void cut(int node) { cluster.nodes().get(node).isolate(); }
+    @Override
+    public void cut(int node) {
+        cluster.nodes().get(node).isolate();
+    }
 
-@Override public void heal() { cluster.heal(); }
+    @Override
+    public void heal() {
+        cluster.heal();
+    }
 
-@Override
+    @Override
     public void deploy(Version version) {
         cluster.nodes().forEach(node -> node.restartWith(beans(version)));
     }

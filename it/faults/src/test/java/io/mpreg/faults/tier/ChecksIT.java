@@ -69,7 +69,7 @@ class ChecksIT extends FaultTier {
 
     @Test
     void ledgerHasEachRowOnceAfterEachFault() throws Exception {
-        check(new LedgerWorkload(ROOT), "rounds=" + LedgerFault.values().length);
+        check(new LedgerWorkload(ROOT), "rounds=" + LedgerFault.parse("").size());
     }
 
     @Test
