@@ -36,6 +36,7 @@ import io.mpreg.engine.topic.QueueKind;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -235,7 +236,7 @@ enum StoredThing {
                     .register(
                             FunctionSpec.named(queue()).topics("triggering"),
                             call -> calls.add(call.arg(0, Integer.class)));
-            lab.publish("c", "triggering", 3);
+            lab.publish(Collections.max(lab.running()), "triggering", 3);
             lab.pass(3_000);
             assertThat(calls).containsExactlyInAnyOrderElementsOf(numbers(4));
         }

@@ -7,14 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.federation.durable.LinkQueues;
 import io.mpreg.engine.node.ConfigKeys;
-import io.mpreg.engine.queue.cluster.HeapQueueDisk;
 import io.mpreg.engine.topic.QueueKind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,14 +29,18 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each {@link StoredThing} through each event in the life of node a, with one and three replicas.
- * The upgrade needs the folders that each release has written, and is the subject of the tests of
- * released data.
+ * Each {@link StoredThing} through each event in the life of node a, with one and three replicas
+ * and in a pair with a witness. The pair has a sample of the events; {@code -Dpair.only=true} gives
+ * it all, and leaves the others out. The upgrade needs the folders that each release has written,
+ * and is the subject of the tests of released data.
  */
 @Tag("slow")
 class StoredThingsTest {
 
-    private static final String[] NODES = {"a", "b", "c"};
+    private static final String PAIR = "a pair's";
+    private static final String KEYLESS_PAIR = "two nodes without";
+    private static final Set<String> PAIR_SAMPLE =
+            Set.of("lost for good", "lost disk", "backup and restore", "stop with hand-over");
 
     private static final String REPLICAS = "mpreg.queue.replicas";
 
@@ -51,7 +54,7 @@ class StoredThingsTest {
 
     private static List<Arguments> columns() {
         List<Arguments> all = new ArrayList<>();
-        for (String n : List.of("1", "3")) {
+        for (String n : List.of("1", "3", PAIR)) {
             all.add(column("restart", n, lab -> absence(lab, 0)));
             all.add(column("away for longer than replace-after", n, lab -> absence(lab, 60_000)));
             all.add(
@@ -85,8 +88,9 @@ class StoredThingsTest {
                             "all stop one by one",
                             n,
                             lab -> {
-                                Stream.of(NODES).forEach(lab::leave);
-                                lab.start(NODES);
+                                String[] nodes = nodesOf(lab);
+                                Stream.of(nodes).forEach(lab::leave);
+                                lab.start(nodes);
                             }));
             all.add(column("old copy of the folder", n, StoredThingsTest::revert));
             all.add(column("full disks", n, StoredThingsTest::stopAmongFullDisks));
@@ -101,7 +105,7 @@ class StoredThingsTest {
                             PREPARED_BRANCH,
                             TOPIC_TRIGGER));
             for (int millis : new int[] {4, 8, 12, 16, 24, 32, 48}) {
-                for (String victims : List.of("a", "bc")) {
+                for (String victims : List.of("a", n.equals(PAIR) ? "b" : "bc")) {
                     all.add(
                             column(
                                     victims + " killed " + millis + " ms into the stop",
@@ -119,8 +123,10 @@ class StoredThingsTest {
                         "1",
                         lab -> retire(lab, LinkQueues.PREFIX + "far"),
                         LINK_QUEUE));
-        all.add(column("stop with hand-over", "3", lab -> lab.leave("a")));
-        all.add(column("drain and forget", "3", lab -> retire(lab)));
+        for (String n : List.of("3", PAIR)) {
+            all.add(column("stop with hand-over", n, lab -> lab.leave("a")));
+            all.add(column("drain and forget", n, lab -> retire(lab)));
+        }
         all.add(
                 column(
                         "more replicas, then lost for good",
@@ -132,7 +138,7 @@ class StoredThingsTest {
                         }));
         all.add(column("fewer replicas", "3", lab -> restartAll(lab, REPLICAS, "1")));
         // These destroy the only copy of a thing without replicas.
-        for (String n : List.of("3", "auto")) {
+        for (String n : List.of("3", "auto", PAIR)) {
             all.add(
                     column(
                             "lost disk",
@@ -145,7 +151,59 @@ class StoredThingsTest {
             all.add(column("lost for good", n, StoredThingsTest::forget));
             all.add(column("damaged files", n, StoredThingsTest::damage));
         }
-        return all;
+        all.add(
+                column(
+                        "killed while the database is away",
+                        PAIR,
+                        lab -> {
+                            lab.database().away("a", "b");
+                            lab.cutPower("a");
+                            lab.pass(20_000);
+                            lab.database().repair();
+                        }));
+        all.add(
+                column(
+                        "survivor restarts with an emptied database",
+                        PAIR,
+                        lab -> {
+                            lab.cutPower("a");
+                            lab.pass(10_000);
+                            lab.cutPower("b");
+                            lab.database().empty();
+                            lab.start("b");
+                        }));
+        all.add(
+                column(
+                        "each serves alone in turn",
+                        PAIR,
+                        lab -> {
+                            lab.cutPower("b");
+                            lab.pass(10_000);
+                            lab.start("b").awaitPair().cutPower("a");
+                        }));
+        all.add(column("gains a witness, then lost", KEYLESS_PAIR, StoredThingsTest::gainWitness));
+        return all.stream().filter(column -> isChosen(column.get())).toList();
+    }
+
+    private static boolean isChosen(Object[] column) {
+        if (Boolean.getBoolean("pair.only")) {
+            return column[1].equals(PAIR) || column[1].equals(KEYLESS_PAIR);
+        }
+        return !column[1].equals(PAIR) || PAIR_SAMPLE.contains(((Named<?>) column[0]).getName());
+    }
+
+    private static String[] nodesOf(RegistrySteps lab) {
+        return lab.disks().replicas.keySet().stream().sorted().toArray(String[]::new);
+    }
+
+    private static void gainWitness(RegistrySteps lab) {
+        lab.witness(true);
+        for (String id : nodesOf(lab)) {
+            lab.leave(id);
+            lab.start(id).pass(10_000);
+        }
+        lab.pass(90_000);
+        lab.awaitPair().cutPower("a");
     }
 
     private static void passWeek(RegistrySteps lab) {
@@ -157,19 +215,15 @@ class StoredThingsTest {
     private static void restartAll(RegistrySteps lab, String... keys) {
         lab.cutPower(lab.running().toArray(String[]::new));
         lab.keys.putAll(ConfigKeys.with(Map.of(), keys));
-        lab.start(NODES);
+        lab.start(nodesOf(lab));
     }
 
     private static void revert(RegistrySteps lab) {
-        HeapDisk registry = lab.backUpRegistry("a");
-        HeapDisk replicas = lab.disks().replicas.get("a").afterCrash(lab.disks().random);
-        HeapQueueDisk queues = lab.disks().queues.get("a").copy();
+        Runnable restore = lab.copyFolder("a");
         lab.assertCanDoEverything("a");
         lab.pass(6_000);
         lab.cutPower("a");
-        lab.registryDisk("a", registry);
-        lab.disks().replicas.put("a", replicas);
-        lab.disks().queues.put("a", queues);
+        restore.run();
         lab.start("a");
         lab.pass(10_000);
         lab.node("a").queues().ownership().releaseHeldBack();
@@ -205,16 +259,17 @@ class StoredThingsTest {
         restartAll(lab);
     }
 
-    /* The healed copy must stand in for that of c. */
+    /* The healed copy must stand in for that of the last node. */
     private static void damage(RegistrySteps lab) {
         lab.cutPower("a");
         lab.registryDisk("a").damage(lab.disks().random);
         lab.disks().replicas.get("a").damage(lab.disks().random);
         lab.start("a");
         lab.pass(30_000);
-        lab.cutPower("c");
-        lab.wipe("c");
-        lab.start("c");
+        String last = Collections.max(lab.running());
+        lab.cutPower(last);
+        lab.wipe(last);
+        lab.start(last);
     }
 
     private static void absence(RegistrySteps lab, long millis) {
@@ -253,10 +308,9 @@ class StoredThingsTest {
     }
 
     private static RegistrySteps cluster(String replicas) {
-        return new RegistrySteps(
+        RegistrySteps lab =
+                new RegistrySteps(
                         1,
-                        REPLICAS,
-                        replicas,
                         "mpreg.queue.replace-after",
                         "40s",
                         "mpreg.rpc.durable-result-time",
@@ -266,8 +320,16 @@ class StoredThingsTest {
                         "mpreg.federation.rule.far",
                         "far.#",
                         "mpreg.transport.secured",
-                        "true")
-                .form(NODES);
+                        "true");
+        switch (replicas) {
+            case PAIR -> lab.formPair();
+            case KEYLESS_PAIR -> lab.form("a", "b");
+            default -> {
+                lab.keys.put(REPLICAS, replicas);
+                lab.form("a", "b", "c");
+            }
+        }
+        return lab;
     }
 
     @Test

@@ -29,20 +29,28 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class CompareAndSetSimulationTest {
-    private static final List<String> NODES = List.of("a", "b", "c");
 
     /** The register's value while the key has no entry. */
     private static final long ABSENT = 0;
 
     @Test
     void everyHistoryIsLinearizable() {
+        simulate("compare-and-set", 20, List.of("a", "b", "c"));
+    }
+
+    @Test
+    void soIsThatOfAPairWithAWitness() {
+        simulate("pair, compare-and-set", 6, List.of("a", "b"));
+    }
+
+    private static void simulate(String name, int preset, List<String> ids) {
         SeedRun.all(
-                "compare-and-set",
-                20,
+                name,
+                preset,
                 (seed, report) -> {
                     try (SimulatedNodes nodes =
                             new SimulatedNodes(seed, Path.of("unused")).inMemory()) {
-                        new Run(nodes, seed, report).play();
+                        new Run(nodes, ids, seed, report).play();
                     }
                 });
     }
@@ -50,6 +58,7 @@ class CompareAndSetSimulationTest {
     private static final class Run {
         private final SimulatedNodes nodes;
         private final SimulatedNetwork network;
+        private final List<String> ids;
 
         /** The clients of the nodes that run. */
         private final Map<String, CacheClient> caches = new HashMap<>();
@@ -60,32 +69,33 @@ class CompareAndSetSimulationTest {
         private long latest;
         private long values;
 
-        Run(SimulatedNodes nodes, long seed, SeedRun report) {
-            this.nodes = nodes;
+        Run(SimulatedNodes nodes, List<String> ids, long seed, SeedRun report) {
+            this.nodes = nodes.witness(ids.size() == 2);
+            this.ids = ids;
             this.network = nodes.network();
             this.random = new SplittableRandom(seed);
             this.report = report;
         }
 
         void play() {
-            NODES.forEach(this::start);
-            nodes.settle();
+            ids.forEach(this::start);
+            settle();
             if (random.nextInt(4) == 0) {
                 caches.get("a").configure(RegionSpec.defaults().mode(RegionSpec.Mode.REPLICATED));
             }
             for (int round = 0; round < 5; round++) {
-                String victim = NODES.get(random.nextInt(3));
+                String victim = anyNode();
                 int lasts = random.nextInt(100, 8000);
-                repeat(random.nextBoolean() ? victim : NODES.get(random.nextInt(3)));
+                repeat(random.nextBoolean() ? victim : anyNode());
                 around(0, () -> fault(victim, lasts));
                 // A blocked caller advances the time, so these operations overlap.
                 for (int moment : List.of(0, 0, lasts / 2, lasts, lasts + 1000)) {
-                    NODES.forEach(node -> around(moment, () -> repeat(node)));
+                    ids.forEach(node -> around(moment, () -> repeat(node)));
                 }
                 network.advance(Duration.ofMillis(lasts + 6000L));
-                nodes.settle();
-                assertThat(NODES).allMatch(this::operate);
-                assertThat(NODES)
+                settle();
+                assertThat(ids).allMatch(this::operate);
+                assertThat(ids)
                         .allMatch(
                                 node ->
                                         caches.get(node).get("k", Long.class).orElse(ABSENT)
@@ -95,6 +105,18 @@ class CompareAndSetSimulationTest {
             assertThat(verdict.explanation()).isEmpty();
             report.count("operations", verdict.operations());
             report.count("indefinite", verdict.indefinite());
+            report.count("takeovers", nodes.database().claims());
+        }
+
+        private String anyNode() {
+            return ids.get(random.nextInt(ids.size()));
+        }
+
+        private void settle() {
+            nodes.settle();
+            if (ids.size() == 2) {
+                nodes.awaitPair();
+            }
         }
 
         private void around(int millis, Runnable task) {
