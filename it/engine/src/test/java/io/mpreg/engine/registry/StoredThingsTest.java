@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.engine.federation.durable.LinkQueues;
 import io.mpreg.engine.node.ConfigKeys;
 import io.mpreg.engine.topic.QueueKind;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Each {@link StoredThing} through each event in the life of node a, with one and three replicas
@@ -305,6 +307,58 @@ class StoredThingsTest {
         lab.cutPower(stopped);
         lab.network().heal();
         lab.start(stopped);
+    }
+
+    /* Nodes b and c go on from their copies, and know nothing of what a has stored since. */
+    private static void startCopiesFirst(RegistrySteps lab, List<Runnable> copies) {
+        lab.pass(2_000);
+        lab.cutPower("a", "b", "c");
+        copies.forEach(Runnable::run);
+        lab.start("b", "c").pass(20_000);
+        lab.start("a").pass(40_000);
+        lab.running().forEach(id -> lab.node(id).queues().ownership().releaseHeldBack());
+        lab.pass(15_000);
+    }
+
+    @ParameterizedTest(name = "the copies have {0}")
+    @ValueSource(strings = {"nothing", "the groups", "everything"})
+    void itOutlastsOldCopiesThatStartFirst(String copied) {
+        try (RegistrySteps lab = cluster("3")) {
+            List<String> inEachGroup =
+                    StoredThing.numbers(copied.equals("nothing") ? 0 : 8).stream()
+                            .map(n -> "q" + n)
+                            .toList();
+            inEachGroup.forEach(queue -> lab.create("a", queue));
+            Runnable store = () -> Stream.of(StoredThing.values()).forEach(one -> one.store(lab));
+            if (copied.equals("everything")) {
+                store.run();
+            }
+            lab.pass(2_000);
+            List<Runnable> copies = List.of(lab.copyFolder("b"), lab.copyFolder("c"));
+            if (!copied.equals("everything")) {
+                store.run();
+            }
+            inEachGroup.forEach(queue -> lab.publish("a", queue, 1));
+            lab.assertCanDoEverything("a");
+            startCopiesFirst(lab, copies);
+            // Imported messages come last, also after those that were parked behind them.
+            List<Integer> parked = new ArrayList<>();
+            lab.at("b")
+                    .<Integer>consume(
+                            ConsumerSpec.of(StoredThing.PARKED_COMMIT.queue()).autoAck(true),
+                            Integer.class,
+                            one -> parked.add(one.body()));
+            lab.pass(3_000);
+            assertThat(parked).containsExactlyInAnyOrder(0, 1, 2);
+            assertAll(
+                    Stream.of(StoredThing.values())
+                            .filter(thing -> thing != StoredThing.PARKED_COMMIT)
+                            .map(
+                                    thing ->
+                                            () ->
+                                                    assertDoesNotThrow(
+                                                            () -> thing.check(lab), thing.name())));
+        }
     }
 
     private static RegistrySteps cluster(String replicas) {

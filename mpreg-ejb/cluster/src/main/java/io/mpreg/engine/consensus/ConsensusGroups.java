@@ -123,6 +123,7 @@ public final class ConsensusGroups implements AutoCloseable {
         salvage.serve();
         replicas.start();
         healing.start(inUse);
+        cluster.workers().repeat(Duration.ofSeconds(1), recovery()::separateDiverged);
         // Before the replicas run, the answer would be that this node has no files.
         questions.answerLater(ConsensusProtocol.FILES, (from, wanted) -> replicas.export(wanted));
         directory.announceHost(true);

@@ -10,6 +10,7 @@ import io.mpreg.engine.consensus.raft.RaftReplica;
 import io.mpreg.wire.Sha256;
 import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Nothing;
+import java.lang.System.Logger;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,11 +21,13 @@ import java.util.function.LongSupplier;
 /**
  * Continues a group that has lost its majority from its best surviving replica. The group gets a
  * new id, so that the lost replicas form a group of their own if they return, and overwrite
- * nothing.
+ * nothing. A replica that has diverged from its group gets a new id in the same way.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class GroupRecovery {
+    private static final Logger LOG = System.getLogger(GroupRecovery.class.getName());
+
     private record Secession(String group, String successor) {}
 
     private static final MemberQuestion<String, RaftReplica.LogEnd> SURVEY =
@@ -40,6 +43,7 @@ public final class GroupRecovery {
     private final GroupDirectory directory;
     private final HostedReplicas replicas;
     private final LongSupplier tokens;
+    private CompletableFuture<?> separation = CompletableFuture.completedFuture(true);
 
     GroupRecovery(
             Questions questions,
@@ -94,6 +98,31 @@ public final class GroupRecovery {
     /** Makes a member's replica of a group the first of its successor. It blocks. */
     public void continueAt(Member survivor, String group, String successor) {
         questions.await(questions.ask(survivor, SECEDE, new Secession(group, successor)));
+    }
+
+    /**
+     * Gives each diverged replica here a group of its own. That group is the home of no queue, so
+     * its leader merges them all into their homes.
+     */
+    synchronized void separateDiverged() {
+        if (!separation.isDone()) {
+            return;
+        }
+        for (RaftReplica replica : replicas.all()) {
+            if (replica.hasDiverged()) {
+                String group = replica.identity().group();
+                String successor = successorOf(group);
+                separation =
+                        replicas.separate(replica, successor)
+                                .thenRun(
+                                        () ->
+                                                LOG.log(
+                                                        Logger.Level.WARNING,
+                                                        "the leader of replica group {0} contradicts the log on this node, as after a start of most nodes from old copies. This replica goes on as group {1}, and its messages are imported; consumed ones may be delivered again",
+                                                        group,
+                                                        successor));
+            }
+        }
     }
 
     /** Answers the members from now on. */

@@ -158,7 +158,11 @@ final class HostedReplicas {
     CompletableFuture<?> join(ReplicaIdentity identity) {
         return inTurn(
                 () ->
-                        removeIf(identity.group(), old -> old.since() < identity.since())
+                        removeIf(
+                                        identity.group(),
+                                        old ->
+                                                old.identity().since() < identity.since()
+                                                        && agreesWithLeader(old))
                                 .thenRunAsync(
                                         () ->
                                                 create(
@@ -184,15 +188,28 @@ final class HostedReplicas {
 
     /** Turns this node's replica of a group into the only one of a new group. */
     CompletableFuture<?> secede(String group, String successor) {
+        return inTurn(() -> secede(existing(group), successor));
+    }
+
+    /** Does the same for a replica that has diverged, unless that is done. */
+    CompletableFuture<?> separate(RaftReplica replica, String successor) {
         return inTurn(
                 () ->
-                        existing(group)
-                                .secede(successor)
-                                .thenAccept(
-                                        log -> {
-                                            directory.withdraw(group);
-                                            run(log);
-                                        }));
+                        byToken.containsValue(replica)
+                                ? secede(replica, successor)
+                                : CompletableFuture.completedFuture(null));
+    }
+
+    private CompletableFuture<?> secede(RaftReplica replica, String successor) {
+        String group = replica.identity().group();
+        return replica.secede(successor)
+                .whenComplete(
+                        (log, failure) -> {
+                            if (!replica.identity().group().equals(group)) {
+                                directory.withdraw(group);
+                            }
+                        })
+                .thenAccept(this::run);
     }
 
     /** Stops this node's replica of a group, changes its log on a worker, and starts it again. */
@@ -277,17 +294,33 @@ final class HostedReplicas {
 
     /* A committed list of members that is later than a replica and lacks it proves its removal. */
     private void observe(GroupStatus status) {
-        Predicate<ReplicaIdentity> removed =
+        of(status.id()).ifPresent(this::agreesWithLeader);
+        Predicate<RaftReplica> removed =
                 mine ->
-                        status.membersIndex() > mine.since()
-                                && !status.members().contains(mine.self());
-        if (of(status.id()).filter(replica -> removed.test(replica.identity())).isPresent()) {
+                        status.membersIndex() > mine.identity().since()
+                                && !status.members().contains(mine.identity().self())
+                                && !mine.hasDiverged()
+                                && !mine.contradicts(status);
+        if (of(status.id()).filter(removed).isPresent()) {
             inTurn(() -> removeIf(status.id(), removed));
         }
     }
 
-    private CompletableFuture<?> removeIf(String group, Predicate<ReplicaIdentity> condition) {
-        RaftReplica replica = of(group).filter(one -> condition.test(one.identity())).orElse(null);
+    /* A leader sends no frames to a replica that it has replaced, or that is younger than its copy. */
+    private boolean agreesWithLeader(RaftReplica replica) {
+        Optional<GroupStatus> leader =
+                directory
+                        .find(replica.identity().group())
+                        .map(GroupDirectory.KnownGroup::status)
+                        .filter(GroupStatus::leading);
+        if (leader.filter(replica::contradicts).isPresent()) {
+            replica.diverge();
+        }
+        return leader.isPresent() && !replica.hasDiverged();
+    }
+
+    private CompletableFuture<?> removeIf(String group, Predicate<RaftReplica> condition) {
+        RaftReplica replica = of(group).filter(condition).orElse(null);
         if (replica == null) {
             return CompletableFuture.completedFuture(null);
         }

@@ -110,7 +110,7 @@ public final class StoreHealing {
                             && (directory.holders(group).size() == 1
                                     || !directory.isSeated(group)));
             caughtUp &= condition.caughtUp() || isAbandoned(group);
-            if (condition.wedged() && canSpare(group)) {
+            if (condition.wedged() && !replica.hasDiverged() && canSpare(group)) {
                 LOG.log(
                         Logger.Level.WARNING,
                         "this node deletes its outdated replica of group {0} to make room for a new one",

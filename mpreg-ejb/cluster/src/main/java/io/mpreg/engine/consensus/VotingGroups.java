@@ -3,6 +3,7 @@ package io.mpreg.engine.consensus;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.consensus.raft.ConsensusProtocol;
+import io.mpreg.engine.consensus.raft.RaftReplica;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.raft.StoreAge;
 import io.mpreg.engine.consensus.spi.AgeVerdict;
@@ -111,6 +112,16 @@ public final class VotingGroups implements AutoCloseable {
         return replicas.of(group)
                 .map(replica -> replica.replay(machines.get()))
                 .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+    }
+
+    /** Stops this node's replica of a group for good, and keeps its log. */
+    public void diverge(String group) {
+        replicas.of(group).ifPresent(RaftReplica::diverge);
+    }
+
+    /** Returns whether a leader of a group has contradicted this node's log. */
+    public boolean hasDiverged(String group) {
+        return replicas.of(group).filter(RaftReplica::hasDiverged).isPresent();
     }
 
     public GroupDirectory directory() {

@@ -49,7 +49,7 @@ final class NodeAlerts implements AutoCloseable {
     private static final int MAX_NAMED_QUEUES = 5;
 
     private static final String RESTORED =
-            "replicas catch up by themselves. What has no replicas is as old as the copy: it lacks what came later";
+            "replicas get what the copy lacks from any node that has it, so start all nodes. If old copies have elected a leader meanwhile, consumed messages can come again. What has no replicas is as old as the copy: it lacks what came later";
 
     private record Disk(long used, long free) {
         long size() {

@@ -40,6 +40,7 @@ public final class LogRecovery {
         final RecordHead head;
         final int size;
         final byte[] summary;
+        final long index;
         boolean needed;
 
         Found(JournalRecord record) {
@@ -53,6 +54,7 @@ public final class LogRecovery {
             size = header.remaining() + record.body().remaining();
             head = RecordHead.read(header);
             summary = isAttachment() ? RecordHead.copy(header, head.number()) : NOTHING;
+            index = isAttachment() ? 0 : RecordHead.index(header);
         }
 
         boolean isAttachment() {
@@ -97,10 +99,12 @@ public final class LogRecovery {
     private ReplicaLog rebuild(Found identity) {
         ReplicaLog log = new ReplicaLog(disk, ReplicaIdentity.of(body(identity)));
         log.identityPosition = identity.keep();
+        log.secessionEnd = identity.index;
         last(RecordHead.TERM)
                 .ifPresent(
                         vote -> {
                             log.votePosition = vote.keep();
+                            log.committed(vote.index);
                             log.vote =
                                     new ReplicaLog.Vote(
                                             vote.head.number(),
@@ -116,6 +120,8 @@ public final class LogRecovery {
                 .filter(entry -> entry.sequence > replaced && entry.head.key() > log.snapshotIndex)
                 .forEach(entry -> entry(log, entry));
         attachments(log);
+        log.committed = Math.min(Math.max(log.committed, log.snapshotIndex), log.lastIndex());
+        log.storedCommitted = log.committed;
         return log;
     }
 
@@ -137,6 +143,7 @@ public final class LogRecovery {
         check(log, found.head.key() == log.snapshotIndex + log.entries.size() + 1, "a log entry");
         log.entries.add(EntryHandle.stored(found.head, found.keep()));
         log.bytesSinceSnapshot += found.size;
+        log.committed(found.index);
     }
 
     private void attachments(ReplicaLog log) {

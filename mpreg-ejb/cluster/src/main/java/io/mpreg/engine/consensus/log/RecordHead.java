@@ -41,6 +41,16 @@ record RecordHead(long token, long key, int number, int detail) {
                 .array();
     }
 
+    /** Returns the header of a record that is no attachment, with a log index at its end. */
+    byte[] toBytes(long index) {
+        return toBytes(ByteBuffer.allocate(Long.BYTES).putLong(index).array());
+    }
+
+    /** Reads the index after the head; 0 in a record without one, as of 0.4.0. */
+    static long index(ByteBuffer rest) {
+        return rest.remaining() < Long.BYTES ? 0 : rest.getLong();
+    }
+
     static RecordHead read(ByteBuffer header) {
         byte version = header.get();
         if (version != VERSION) {

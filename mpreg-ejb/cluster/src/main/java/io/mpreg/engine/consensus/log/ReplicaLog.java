@@ -69,6 +69,14 @@ public final class ReplicaLog implements AttachmentSource {
     long floor;
     long bytesSinceSnapshot;
 
+    /** The commit index, which each entry and vote carries in its header. */
+    volatile long committed;
+
+    long storedCommitted;
+
+    /** The index of the last entry of a secession, which the identity carries in its header. */
+    long secessionEnd;
+
     /**
      * The state that an election changes.
      *
@@ -106,14 +114,39 @@ public final class ReplicaLog implements AttachmentSource {
         return log;
     }
 
-    /** Gives the replica to a group of another name. */
-    public void rename(String group) {
+    /** Gives the replica to a group of another name, whose first entries end at an index. */
+    public void rename(String group, long end) {
         ReplicaIdentity next =
                 new ReplicaIdentity(group, identity.self(), identity.since(), identity.founders());
         long before = identityPosition;
+        secessionEnd = end;
         identityPosition = write(RecordHead.IDENTITY, 0, 0, 0, next.toBytes());
         identity = next;
         discard(before);
+    }
+
+    /** Returns whether entries are missing that have to follow a {@link #rename}. */
+    public boolean isSeceding() {
+        return lastIndex() < secessionEnd;
+    }
+
+    /** Returns an index up to which the log is known to be committed, on any thread. */
+    public long committed() {
+        return committed;
+    }
+
+    /** Notes the commit index, which reaches the disk with the next entry or vote. */
+    public void committed(long index) {
+        if (index > committed) {
+            committed = index;
+        }
+    }
+
+    /** Forces the commit index to the disk, unless it is there or the disk is full. */
+    public void storeCommitted() {
+        if (committed > storedCommitted && !isFull()) {
+            saveVote(vote);
+        }
     }
 
     public long lastIndex() {
@@ -180,6 +213,7 @@ public final class ReplicaLog implements AttachmentSource {
                         0,
                         BinaryWriter.record(out -> out.list(next.candidate, ReplicaId::write)));
         vote = next;
+        storedCommitted = committed;
         if (before != 0) {
             discard(before);
         }
@@ -232,6 +266,7 @@ public final class ReplicaLog implements AttachmentSource {
     /** Removes the entries from an index on, the last one first. */
     public void truncateFrom(long index) {
         long from = Math.max(index, snapshotIndex + 1);
+        committed = Math.min(committed, from - 1);
         LongStream.Builder dead = LongStream.builder();
         while (!entries.isEmpty() && entries.getLast().index >= from) {
             dead.add(entries.removeLast().position);
@@ -525,10 +560,17 @@ public final class ReplicaLog implements AttachmentSource {
 
     private long write(int type, long key, int number, int detail, byte[] body) {
         collect();
-        return disk.append(
-                type,
-                new RecordHead(identity.self().token(), key, number, detail).toBytes(NOTHING),
-                body);
+        RecordHead head = new RecordHead(identity.self().token(), key, number, detail);
+        byte[] header =
+                switch (type) {
+                    case RecordHead.IDENTITY -> head.toBytes(secessionEnd);
+                    case RecordHead.TERM, RecordHead.ENTRY ->
+                            body.length + Long.BYTES <= maxBytes()
+                                    ? head.toBytes(committed)
+                                    : head.toBytes(NOTHING);
+                    default -> head.toBytes(NOTHING);
+                };
+        return disk.append(type, header, body);
     }
 
     private void discard(long... positions) {

@@ -416,6 +416,12 @@ final class Followers {
                         && of(member).stored >= Math.max(1, earlierCommit));
     }
 
+    /** Returns whether the present run of a member's node has confirmed a request. */
+    boolean isVerified(RaftEndpoint member, Member process) {
+        Progress one = of(member);
+        return one.verified && process.equals(one.process.orElse(null));
+    }
+
     boolean isAnyCatchingUp() {
         return node.remoteMembers().stream()
                 .filter(RaftMember::isNode)

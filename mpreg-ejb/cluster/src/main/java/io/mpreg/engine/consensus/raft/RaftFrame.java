@@ -6,6 +6,7 @@ import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.RaftMessage;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.ReplicaId;
+import io.mpreg.engine.consensus.spi.TermSpan;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayList;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param stamp the leader's monotonic time of a request, which the response returns; 0 for none
  * @param groupTime the group's wall clock at the sender
  * @param lastIndex the end of the sender's log
+ * @param history the terms of a leader's log, until the receiver has confirmed a request; else
+ *     empty
  */
 record RaftFrame(
         boolean full,
@@ -31,14 +34,17 @@ record RaftFrame(
         long stamp,
         long groupTime,
         long lastIndex,
-        RaftMessage message) {
+        RaftMessage message,
+        List<TermSpan> history) {
     /** Writes the frame, and returns the index of the last entry that fitted, or 0. */
     long write(BinaryWriter out, ReplicaLog log) {
         out.octet((full ? 1 : 0) | (stopping ? 2 : 0) | (incomplete ? 4 : 0) | (damaged ? 8 : 0))
                 .number(stamp)
                 .number(groupTime)
                 .number(lastIndex);
-        return RaftCodec.write(out, message, log);
+        long last = RaftCodec.write(out, message, log);
+        TermSpan.writeLast(out, history);
+        return last;
     }
 
     static RaftFrame read(BinaryReader in, String group, ReplicaId from) {
@@ -51,7 +57,8 @@ record RaftFrame(
                 in.number(),
                 in.number(),
                 in.number(),
-                RaftCodec.read(in, group, new RaftMember(from)));
+                RaftCodec.read(in, group, new RaftMember(from)),
+                TermSpan.readLast(in));
     }
 
     /**
@@ -84,7 +91,31 @@ record RaftFrame(
                 next.stamp,
                 next.groupTime,
                 next.lastIndex,
-                both);
+                both,
+                history);
+    }
+
+    /** Returns the history of a leader's request; without one, the entries that it names. */
+    List<TermSpan> knownHistory() {
+        if (!history.isEmpty()) {
+            return history;
+        }
+        List<TermSpan> named = new ArrayList<>(List.of(TermSpan.of(message.getTerm(), lastIndex)));
+        if (message instanceof AppendEntriesRequest request) {
+            named.add(TermSpan.of(request.getPreviousLogTerm(), request.getPreviousLogIndex()));
+            request.getLogEntries()
+                    .forEach(one -> named.add(TermSpan.of(one.getTerm(), one.getIndex())));
+        } else if (message instanceof InstallSnapshotRequest request) {
+            named.add(TermSpan.of(request.getSnapshotTerm(), request.getSnapshotIndex()));
+        }
+        return named;
+    }
+
+    /** Returns the index that a leader's request shows to be committed. */
+    long commitIndex() {
+        return message instanceof AppendEntriesRequest request
+                ? request.getCommitIndex()
+                : ((InstallSnapshotRequest) message).getSnapshotIndex();
     }
 
     static boolean isFromLeader(RaftMessage message) {

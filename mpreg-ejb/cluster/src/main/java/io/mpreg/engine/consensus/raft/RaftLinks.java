@@ -45,6 +45,7 @@ final class RaftLinks implements Transport {
 
     private final ReplicaHost host;
     private final ReplicaLog log;
+    private final LogHistory history;
     private final MachineFiles files;
     private final RaftClock clock;
     private final RunFailure failure;
@@ -66,6 +67,7 @@ final class RaftLinks implements Transport {
     RaftLinks(
             ReplicaHost host,
             ReplicaLog log,
+            LogHistory history,
             MachineFiles files,
             RaftClock clock,
             RunFailure failure,
@@ -75,6 +77,7 @@ final class RaftLinks implements Transport {
         this.seat = seat;
         this.host = host;
         this.log = log;
+        this.history = history;
         this.files = files;
         this.clock = clock;
         this.failure = failure;
@@ -197,7 +200,10 @@ final class RaftLinks implements Transport {
                                 RaftFrame.isFromLeader(message) ? now : echo,
                                 host.platform().clock().millis() + log.vote().clockOffset(),
                                 node.get().lastIndex(),
-                                message)
+                                message,
+                                needsHistory(to, member, message)
+                                        ? history.upTo(log.lastIndex())
+                                        : List.of())
                         .write(buffer, log);
         buffer.end();
         if (transmit(member, buffer.array(), buffer.size())
@@ -212,6 +218,12 @@ final class RaftLinks implements Transport {
                             last,
                             buffer.size());
         }
+    }
+
+    private boolean needsHistory(ReplicaId to, Member member, RaftMessage message) {
+        return RaftFrame.isFromLeader(message)
+                && (followers == null || !followers.isVerified(new RaftMember(to), member))
+                && host.sharesHistory();
     }
 
     /* MicroRaft repeats a lost request only after a second, so the latest frame waits for a full lane. */

@@ -6,6 +6,7 @@ import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.EntryContent;
+import io.mpreg.engine.consensus.spi.GroupStatus;
 import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.Placement;
@@ -36,8 +37,11 @@ public final class RaftReplica {
     /** The length of a run after which earlier failures no longer lengthen the pause. */
     private static final Duration RECOVERED = Duration.ofMinutes(1);
 
+    private static final Duration ROOM_CHECK = Duration.ofSeconds(1);
+
     private final ReplicaHost host;
     private final ReplicaLog log;
+    private final LogHistory history;
     private final ReplicatedMachine machine;
     private final DedicatedLoop thread;
     private final ReplicaVote vote;
@@ -53,6 +57,7 @@ public final class RaftReplica {
     public RaftReplica(ReplicaHost host, ReplicaLog log, ReplicatedMachine machine) {
         this.host = host;
         this.log = log;
+        this.history = new LogHistory(log);
         this.machine = machine;
         this.thread = new DedicatedLoop(host.platform(), host.cluster().allowsThreads());
         this.vote = new ReplicaVote(host.cluster(), log.identity().size());
@@ -79,7 +84,10 @@ public final class RaftReplica {
     private void restart() {
         startedAt = host.platform().clock().nanos();
         try {
-            run = new RaftRun(host, log, machine, vote, thread, this::failed);
+            if (log.isSeceding()) {
+                SoleVoter.secede(log, identity().group());
+            }
+            run = new RaftRun(host, log, history, machine, vote, thread, this::failed);
             if (leaving) {
                 var unused = run.leave();
             }
@@ -97,7 +105,7 @@ public final class RaftReplica {
         failsRepeatedly = failures > 0;
         Duration pause = RESTARTS.pause(failures++);
         // The log comes last, since it may run out of memory too.
-        host.platform().timers().schedule(pause, () -> thread.execute(this::restart));
+        restartAfter(pause, log.isFull());
         LOG.log(
                 Logger.Level.ERROR,
                 "MPREG-3001: the replica of group "
@@ -106,6 +114,22 @@ public final class RaftReplica {
                         + pause.toSeconds()
                         + " s",
                 cause);
+    }
+
+    /* The pause of a replica with a full disk ends as soon as there is room. */
+    private void restartAfter(Duration pause, boolean full) {
+        Duration step = full && pause.compareTo(ROOM_CHECK) > 0 ? ROOM_CHECK : pause;
+        host.platform()
+                .timers()
+                .schedule(
+                        step,
+                        () -> {
+                            if (step.equals(pause) || !log.isFull()) {
+                                thread.execute(this::restart);
+                            } else {
+                                restartAfter(pause.minus(step), true);
+                            }
+                        });
     }
 
     /** Handles a frame of a given size, or drops it if too many wait. */
@@ -144,6 +168,21 @@ public final class RaftReplica {
     public ReplicaCondition condition() {
         RaftRun now = run;
         return now == null ? ReplicaCondition.STARTING : now.condition();
+    }
+
+    /** Returns whether the log that another replica announces contradicts this one. */
+    public boolean contradicts(GroupStatus other) {
+        return history.contradicts(other.history(), Long.MAX_VALUE);
+    }
+
+    /** Takes the replica out of its group, because the cluster goes on with another log. */
+    public void diverge() {
+        history.diverge();
+    }
+
+    /** Returns whether the replica stands still, so that its leader overwrites nothing. */
+    public boolean hasDiverged() {
+        return history.hasDiverged();
     }
 
     /** Returns whether the replica is down, and a new start has not helped. */

@@ -19,6 +19,7 @@ import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.consensus.spi.ReplicatedMachine;
+import io.mpreg.engine.consensus.spi.TermSpan;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.lang.System.Logger;
@@ -59,6 +60,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
 
     private final ReplicaHost host;
     private final ReplicaLog log;
+    private final LogHistory history;
     private final ReplicatedMachine machine;
     private final Executor thread;
     private final Consumer<Throwable> onFailure;
@@ -84,6 +86,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     RaftRun(
             ReplicaHost host,
             ReplicaLog log,
+            LogHistory history,
             ReplicatedMachine machine,
             ReplicaVote vote,
             Executor thread,
@@ -91,6 +94,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         this.vote = vote;
         this.host = host;
         this.log = log;
+        this.history = history;
         this.machine = machine;
         this.thread = thread;
         this.onFailure = onFailure;
@@ -105,6 +109,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         storage =
                 new RaftStorage(
                         log,
+                        history,
                         machine,
                         failure,
                         () -> node().commitIndex(),
@@ -113,6 +118,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                 new RaftLinks(
                         host,
                         log,
+                        history,
                         machine.files(),
                         clock,
                         failure,
@@ -163,10 +169,23 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     void receive(RaftFrame frame) {
         step(
                 () -> {
-                    if (guard.admits(frame)) {
+                    if (history.hasDiverged() || contradicts(frame)) {
+                        history.diverge();
+                    } else if (guard.admits(frame)) {
                         deliver(frame);
                     }
                 });
+    }
+
+    /* A deposed leader may lack committed entries, so only its own committed ones count. */
+    private boolean contradicts(RaftFrame frame) {
+        return RaftFrame.isFromLeader(frame.message())
+                && !(frame.history().isEmpty() && guard.hasCaughtUp())
+                && history.contradicts(
+                        frame.knownHistory(),
+                        frame.message().getTerm() < node.term()
+                                ? frame.commitIndex()
+                                : Long.MAX_VALUE);
     }
 
     private void deliver(RaftFrame frame) {
@@ -233,11 +252,12 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
      * is then unknown.
      */
     private void step(Runnable task) {
+
         if (stopped) {
             return;
         }
         failure.unlessFailed(task);
-        failure.unlessFailed(this::afterTask);
+        failure.unlessFailed(history.hasDiverged() ? this::stop : this::afterTask);
         Throwable cause = failure.cause();
         if (cause != null) {
             failure.record(this::stop);
@@ -246,6 +266,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     }
 
     private void afterTask() {
+        log.committed(node.commitIndex());
         if (leading != null) {
             leading.propose();
         }
@@ -273,6 +294,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         }
         long lastIndex = node.lastIndex();
         if (lastIndex == lastIndexAtTick) {
+            log.storeCommitted();
             log.trimCache(0);
             links.trim();
         }
@@ -354,7 +376,8 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                         members.getLogIndex(),
                         RaftMember.ids(members.getMembers()),
                         behind,
-                        placement);
+                        placement,
+                        host.sharesHistory() ? history.outline(members.getLogIndex()) : List.of());
         if (leads != (announced != null && announced.leading())) {
             LOG.log(
                     Logger.Level.INFO,
@@ -397,6 +420,10 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                                                 out -> {
                                                     machine.snapshot().write(out);
                                                     placement.write(out);
+                                                    if (host.sharesHistory()) {
+                                                        TermSpan.writeLast(
+                                                                out, history.upTo(index));
+                                                    }
                                                 }),
                                         false)));
     }
@@ -414,8 +441,11 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
 
     @Override
     public Object getNewTermOperation() {
-        return new EntryHandle(
-                new EntryContent(EntryContent.Kind.NEW_TERM, new byte[0], List.of()));
+        byte[] election =
+                host.sharesHistory()
+                        ? BinaryWriter.record(out -> out.number(host.tokens().getAsLong()))
+                        : new byte[0];
+        return new EntryHandle(new EntryContent(EntryContent.Kind.NEW_TERM, election, List.of()));
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /** MicroRaft's store on a {@link ReplicaLog}. Used by the replica's thread. */
 final class RaftStorage implements RaftStore {
     private final ReplicaLog log;
+    private final LogHistory history;
     private final ReplicatedMachine machine;
     private final RunFailure failure;
     private final LongSupplier commitIndex;
@@ -30,12 +31,14 @@ final class RaftStorage implements RaftStore {
 
     RaftStorage(
             ReplicaLog log,
+            LogHistory history,
             ReplicatedMachine machine,
             RunFailure failure,
             LongSupplier commitIndex,
             LongSupplier nanos) {
         this.nanos = nanos;
         this.log = log;
+        this.history = history;
         this.machine = machine;
         this.failure = failure;
         this.commitIndex = commitIndex;
@@ -43,6 +46,7 @@ final class RaftStorage implements RaftStore {
 
     /** Returns the stored state. A new replica has term 0 and an empty log. */
     RestoredRaftState restore() {
+        history.load();
         log.raiseFloor(log.snapshotIndex());
         log.flush();
         RaftModelFactory models = RaftCodec.MODELS;
@@ -132,6 +136,7 @@ final class RaftStorage implements RaftStore {
         for (LogEntry entry : entries) {
             EntryHandle handle = RaftCodec.handle(entry);
             log.append(entry.getIndex(), entry.getTerm(), handle);
+            history.appended(handle);
             preview(handle);
         }
     }
@@ -152,6 +157,7 @@ final class RaftStorage implements RaftStore {
                     members,
                     snapshot.bytes(log),
                     commitIndex.getAsLong());
+            history.load();
         } else {
             log.saveSnapshot(chunk.getIndex(), snapshot.refs(log), members, snapshot.bytes(log));
             snapshotStored();
@@ -170,6 +176,7 @@ final class RaftStorage implements RaftStore {
     @Override
     public void truncateLogEntriesFrom(long index) {
         failure.require(() -> log.truncateFrom(index));
+        history.truncated();
     }
 
     @Override

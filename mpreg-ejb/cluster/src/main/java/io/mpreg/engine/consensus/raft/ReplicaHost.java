@@ -1,6 +1,7 @@
 package io.mpreg.engine.consensus.raft;
 
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.spi.GroupStatus;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.memory.MemoryAccount;
@@ -36,4 +37,10 @@ public record ReplicaHost(
         Predicate<ReplicaIdentity> allowsProxy,
         StoreAge age,
         Consumer<GroupStatus> announcements,
-        LongAdder dropped) {}
+        LongAdder dropped) {
+
+    /** Returns whether all nodes know the {@link LogHistory} in frames, entries and snapshots. */
+    boolean sharesHistory() {
+        return cluster.releaseGate().hasReached(ReleaseLevel.V0_5);
+    }
+}

@@ -11,6 +11,7 @@ import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
 import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.spi.ReplicaId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +41,8 @@ record Seat(ReplicaHost host, LibraryNode node, ElectionGuard guard) {
         RaftMessage reply = answers(voter) ? reply(new RaftMember(voter), request) : null;
         return reply == null
                 ? null
-                : new RaftFrame(false, false, false, false, stamp, 0, node.lastIndex(), reply);
+                : new RaftFrame(
+                        false, false, false, false, stamp, 0, node.lastIndex(), reply, List.of());
     }
 
     private @Nullable RaftMessage reply(RaftEndpoint voter, RaftMessage request) {

@@ -4,6 +4,7 @@ import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.Placement;
+import io.mpreg.engine.consensus.spi.TermSpan;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,7 @@ final class SnapshotHandle {
                             out -> {
                                 image.write(out);
                                 Placement.read(in).write(out);
+                                TermSpan.writeLast(out, TermSpan.readLast(in));
                             });
         }
         return image;

@@ -41,7 +41,7 @@ public final class SoleVoter {
         RaftEndpoint self = new RaftMember(log.identity().self());
         int term = log.vote().term() + 1;
         long index = log.lastIndex() + 1;
-        log.rename(group);
+        log.rename(group, index + 1);
         log.saveVote(new ReplicaLog.Vote(term, List.of(), log.vote().clockOffset()));
         log.append(
                 index,

@@ -11,6 +11,7 @@ import java.util.List;
  * @param membersIndex the log index of the committed members
  * @param members the voters, and a replica that is being filled
  * @param behind the nodes that are silent or catching up; only a leader knows them
+ * @param history the committed terms of its log; empty below the release level 0.5
  */
 public record GroupStatus(
         String id,
@@ -20,7 +21,8 @@ public record GroupStatus(
         long membersIndex,
         List<ReplicaId> members,
         List<String> behind,
-        Placement moving) {
+        Placement moving,
+        List<TermSpan> history) {
     /** Returns the nodes of the members, sorted, and then the seat. */
     public List<String> nodes() {
         return members.stream()

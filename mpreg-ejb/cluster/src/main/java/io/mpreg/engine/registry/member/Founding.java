@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * The beginning of a registry, and its continuation when the voters have no majority.
@@ -184,14 +185,18 @@ final class Founding {
             LOG.log(Logger.Level.INFO, "this node founds the registry of its cluster");
             return begin(new Lineage(id, context.millis(), 0, id, 0, 0), context.copy.agreed());
         }
-        // The last grants and increments are in the voters' logs before they are in any copy.
+        withLog(mine, logged -> continueFrom(mine, logged));
+        return creation;
+    }
+
+    /* The last grants and increments are in the voters' logs before they are in any copy. */
+    private void withLog(Lineage mine, Function<Optional<Delta>, CompletableFuture<?>> action) {
         creation =
                 context.groups
                         .replay(mine.group())
                         .thenComposeAsync(
-                                image -> continueFrom(mine, image.map(RegistryMachine::content)),
+                                image -> action.apply(image.map(RegistryMachine::content)),
                                 context::inLoop);
-        return creation;
     }
 
     private CompletableFuture<?> continueFrom(Lineage mine, Optional<Delta> logged) {
@@ -220,18 +225,66 @@ final class Founding {
     }
 
     /**
-     * Continues the registry from this node's copy, because a leader has an older one. All nodes
-     * import theirs.
+     * Continues the registry from this node's copy or log, because a leader lacks a part of it. All
+     * nodes import theirs.
      */
-    void recoverFromOlder(String leader) {
+    void recoverFromOlder() {
         Lineage mine = context.lineage().orElseThrow();
         LOG.log(
                 Logger.Level.WARNING,
-                "the journal of the registry on node ''{0}'' is outdated, as after a restore from a backup. The registry continues from this node''s copy; nothing needs to be done",
-                leader);
-        begin(
-                new Lineage(mine.id(), mine.founded(), mine.epoch() + 1, context.nextId(), 0, 0),
-                context.copy.agreed());
+                "the leader of the registry contradicts this node, because its journal is outdated, as after a restore from a backup. The registry continues from this node's copy, and imports the others");
+        withLog(mine, logged -> supersede(mine, logged));
+    }
+
+    /* The copy of a node whose log has diverged may have followed the outdated leader already. */
+    private CompletableFuture<?> supersede(Lineage mine, Optional<Delta> logged) {
+        return !context.isOwnGroup(mine.group())
+                ? CompletableFuture.completedFuture(true)
+                : begin(
+                        new Lineage(
+                                mine.id(),
+                                mine.founded(),
+                                mine.epoch() + 1,
+                                context.nextId(),
+                                0,
+                                0),
+                        logged.filter(content -> hasDiverged() || continuesCopy(content))
+                                .map(Definitions::new)
+                                .orElse(context.copy.agreed()));
+    }
+
+    /**
+     * Follows the whole content of a registry that has superseded this node's. A voter stops first,
+     * and imports all that it has confirmed.
+     */
+    void yieldTo(Delta whole) {
+        Lineage mine = context.lineage().orElseThrow();
+        context.groups.diverge(mine.group());
+        withLog(
+                mine,
+                logged -> {
+                    logged.filter(this::continuesCopy).ifPresent(context.copy::follow);
+                    context.copy.follow(whole);
+                    return CompletableFuture.completedFuture(true);
+                });
+    }
+
+    private boolean continuesCopy(Delta logged) {
+        Definitions copy = context.copy.agreed();
+        return logged.index() > copy.index() && !copy.contradicts(logged);
+    }
+
+    /** Returns whether a leader has contradicted this node's log as a voter. */
+    boolean hasDiverged() {
+        return context.lineage()
+                .map(Lineage::group)
+                .filter(context.groups::hasDiverged)
+                .isPresent();
+    }
+
+    /** Returns whether a founding or recovery is under way. */
+    boolean isBusy() {
+        return !creation.isDone();
     }
 
     private CompletableFuture<?> begin(Lineage lineage, Definitions from) {

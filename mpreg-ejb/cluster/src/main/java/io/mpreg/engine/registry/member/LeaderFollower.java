@@ -143,6 +143,17 @@ final class LeaderFollower {
 
     /** Asks for a lease, unless a request is under way. */
     void renew() {
+        if (founding.isBusy()) {
+            return;
+        }
+        if (founding.hasDiverged()) {
+            if (isSoleVoter()) {
+                leaveOutdated();
+            } else {
+                founding.recoverFromOlder();
+            }
+            return;
+        }
         Leader to = leader.orElse(null);
         long now = context.now();
         if (to == null || asking != null || now < resumeAt || (stage == Stage.CLOSING && synced)) {
@@ -150,8 +161,7 @@ final class LeaderFollower {
         }
         if (!to.member.equals(context.cluster.self())
                 && context.lineage().equals(Optional.of(to.lineage))
-                && context.copy.agreed().voters().equals(List.of(context.self()))
-                && !context.isSeated()
+                && isSoleVoter()
                 && !synced
                 && context.groups.hosted().contains(to.lineage.group())) {
             leaveOutdated();
@@ -179,6 +189,11 @@ final class LeaderFollower {
                                                         failure == null ? reply : null)));
     }
 
+    private boolean isSoleVoter() {
+        return context.copy.agreed().voters().equals(List.of(context.self()))
+                && !context.isSeated();
+    }
+
     /* A sole voter that meets another leader was restored from a backup, and its log may contradict the real one. */
     private void leaveOutdated() {
         LOG.log(
@@ -197,6 +212,7 @@ final class LeaderFollower {
 
         Optional<Lineage> mine = context.lineage();
         if (delta == null
+                || founding.isBusy()
                 || !delta.whole().or(() -> mine).equals(Optional.of(from.lineage))
                 || renewal.incarnation() != mine.map(Lineage::incarnation).orElse(0L)
                 || renewal.index() != context.copy.agreed().index()) {
@@ -204,9 +220,12 @@ final class LeaderFollower {
             resumeAt = context.now() + Scheduler.POLL.toMillis();
             context.workers.after(Scheduler.POLL, context::wake);
         } else if (from.lineage.incarnation() == renewal.incarnation()
-                && delta.index() < renewal.index()) {
+                && context.copy.agreed().contradicts(delta)) {
             synced = false;
-            founding.recoverFromOlder(from.member.node());
+            founding.recoverFromOlder();
+        } else if (mine.filter(from.lineage::supersedes).isPresent()) {
+            changedAt = context.now();
+            founding.yieldTo(delta);
         } else {
             mine.filter(old -> old.id() != from.lineage.id())
                     .ifPresent(

@@ -49,7 +49,11 @@ record Neighbours(List<Member> view, Map<Member, MemberReport> heard) {
                                 one.getValue().importing()
                                         || one.getValue()
                                                 .lineage()
-                                                .filter(other -> other.id() != registry.id())
+                                                .filter(
+                                                        other ->
+                                                                other.id() != registry.id()
+                                                                        || registry.supersedes(
+                                                                                other))
                                                 .isPresent())
                 .map(one -> one.getKey().node())
                 .toList();

@@ -95,6 +95,30 @@ public final class Definitions {
         return new Delta(lineage, index, all, tombstones.all());
     }
 
+    /**
+     * Returns whether a delta of the same incarnation cannot follow this content. A version is the
+     * index of a write, so a definition whose version this content has reached must be here too.
+     */
+    public boolean contradicts(Delta later) {
+        return later.index() < index
+                || later.entries().entrySet().stream()
+                        .anyMatch(
+                                entry ->
+                                        entry.getValue()
+                                                .filter(
+                                                        one ->
+                                                                one.version() <= index
+                                                                        && !has(
+                                                                                entry.getKey(),
+                                                                                one))
+                                                .isPresent());
+    }
+
+    private boolean has(DefinitionKey key, Definition other) {
+        Definition mine = find(key);
+        return mine != null && mine.version() == other.version() && mine.saysTheSame(other);
+    }
+
     /** Applies the changes that the leader has made. */
     public void apply(Delta delta) {
         tombstones.addAll(delta.deleted());

@@ -40,6 +40,11 @@ public record Lineage(long id, long founded, long epoch, long incarnation, long 
                 : ofCopy.incarnation == parent && indexOfCopy <= fork;
     }
 
+    /** Returns whether this incarnation replaces one whose voters had started from old copies. */
+    public boolean supersedes(Lineage other) {
+        return other.id == id && other.incarnation != incarnation && parent == 0 && epoch > 0;
+    }
+
     public void write(BinaryWriter out) {
         out.number(id)
                 .number(founded)

@@ -64,6 +64,11 @@ public final class RegistryLeader {
     private final Leases leases;
     private final NodeKeeper keeper;
     private final RecentChanges recent;
+    private final long firstIndex;
+
+    /** The index of the first answer to each node. */
+    private final Map<String, Long> firstAnswers = new TreeMap<>();
+
     private final Map<String, Asked> asked = new TreeMap<>();
     private final ArrayDeque<Open> unlogged = new ArrayDeque<>();
     private final ArrayDeque<Open> logged = new ArrayDeque<>();
@@ -114,6 +119,7 @@ public final class RegistryLeader {
         this.keeper = new NodeKeeper(cluster, state, leases, departures, ids, leadership.nodes());
         this.recent = new RecentChanges(state.index());
         this.announced = state.index();
+        this.firstIndex = state.index();
     }
 
     /** Returns the incarnation of the registry that this node leads. */
@@ -190,12 +196,18 @@ public final class RegistryLeader {
                         || now() >= request.until)) {
             asked.remove(node);
             Delta delta =
-                    recent.between(
-                                    renewal.incarnation() == incarnation() ? renewal.index() : -1,
-                                    state.index())
+                    recent.between(isKnownCopy(node, renewal) ? renewal.index() : -1, state.index())
                             .orElseGet(state::whole);
+            firstAnswers.putIfAbsent(node, state.index());
             request.reply.complete(delta);
         }
+    }
+
+    /* A node with an index of this term that it has not got here has other changes, which a restore has undone. */
+    private boolean isKnownCopy(String node, Renewal renewal) {
+        return renewal.incarnation() == incarnation()
+                && (renewal.index() <= firstIndex
+                        || renewal.index() >= firstAnswers.getOrDefault(node, Long.MAX_VALUE));
     }
 
     private boolean lacksChanges(String node, long index) {

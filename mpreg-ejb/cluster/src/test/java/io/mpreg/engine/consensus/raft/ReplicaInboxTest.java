@@ -37,7 +37,8 @@ class ReplicaInboxTest {
                                                         term,
                                                         RaftCodec.handle(Placement.NONE),
                                                         new byte[0])))
-                                .build()),
+                                .build(),
+                        List.of()),
                 6 << 20);
     }
 

@@ -164,8 +164,11 @@ final class BatchImport {
         boolean atAnEnd = batch.first() || (batch.last() && !batch.handOver());
         // A durable subscription may have had a queue on each side of a network partition, and both
         // may have collected the same publications. Duplicates can then be anywhere, so every batch
-        // is searched when the two queues are merged.
-        if (!(atAnEnd || isMergeOfSubscription())) {
+        // is searched when the two queues are merged. The same holds for two replicas that have
+        // diverged, which share their whole earlier backlog.
+        if (!(atAnEnd
+                || isMergeOfSubscription()
+                || (!batch.handOver() && queue.settings().replicas() > 1))) {
             return Map.of();
         }
         Set<Ulid> ids = batch.ids();
