@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.replica;
 
 import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.mpreg.api.queue.QueueSpec;
@@ -34,6 +35,7 @@ final class FaultRun {
         DAMAGE,
         DAMAGE_IN_A_REFILL,
         OLD_COPY,
+        OLD_MAJORITY,
         FULL_DISK
     }
 
@@ -117,6 +119,7 @@ final class FaultRun {
                 damage(victim);
             }
             case OLD_COPY -> restoreOldCopy();
+            case OLD_MAJORITY -> restoreOldMajority();
             case FULL_DISK -> {
                 disk(victim).capacity(0);
                 load(random.nextInt(10_000));
@@ -136,6 +139,7 @@ final class FaultRun {
                 "whole disks after " + faults,
                 240,
                 () -> NODES.stream().allMatch(id -> disk(id).isWhole()));
+        assertThat(lab.log.warnings).as("after %s", faults).noneMatch(FaultRun::isDivergence);
         lab.log.errors.removeIf(line -> line.contains("a record is invalid"));
         if (Set.of(Fault.LOSE_DISK, Fault.DAMAGE, Fault.DAMAGE_IN_A_REFILL, Fault.OLD_COPY)
                         .contains(fault)
@@ -192,6 +196,33 @@ final class FaultRun {
         lab.cutPower(leader, followers.get(0));
         lab.disks().replicas.put(followers.get(0), old);
         followers.forEach(this::start);
+    }
+
+    /*
+     * Two old copies elect a leader before the whole replica returns. Nobody consumes after the copy or sends before the import, because the audit allows no repeat and no other order.
+     */
+    private void restoreOldMajority() {
+        lab.awaitHealth();
+        String whole = lab.leader();
+        List<String> others = lab.group().nodes().stream().filter(id -> !id.equals(whole)).toList();
+        NODES.forEach(lab::cutPower);
+        List<Runnable> copies = others.stream().map(lab::copyFolder).toList();
+        repair();
+        lab.awaitHealth();
+        load(500 + random.nextInt(1_000));
+        lab.awaitHealth();
+        NODES.forEach(lab::cutPower);
+        copies.forEach(Runnable::run);
+        others.forEach(this::start);
+        lab.pass(5_000 + random.nextInt(10_000));
+        repair();
+        lab.pass(30_000);
+        lab.awaitHealth();
+        lab.log.warnings.removeIf(FaultRun::isDivergence);
+    }
+
+    private static boolean isDivergence(String warning) {
+        return warning.contains("contradicts");
     }
 
     private void killInAWrite(String victim) {

@@ -34,6 +34,22 @@ class ReplicationSimulationTest {
     }
 
     @Test
+    void aRestoredMajorityLosesNothingAmongOtherFaults() {
+        SeedRun.all(
+                "restored majorities",
+                8,
+                (seed, report) -> {
+                    try (ReplicaSteps lab =
+                            new ReplicaSteps(seed, Map.of("mpreg.queue.replace-after", "12s"))) {
+                        FaultRun run = new FaultRun(lab);
+                        run.strikeAny();
+                        run.strike(Fault.OLD_MAJORITY);
+                        run.check(report);
+                    }
+                });
+    }
+
+    @Test
     void theAuditNoticesDisksThatLoseFlushedWrites() {
         try (ReplicaSteps lab = new ReplicaSteps(1, Map.of())) {
             FaultRun run = new FaultRun(lab);
