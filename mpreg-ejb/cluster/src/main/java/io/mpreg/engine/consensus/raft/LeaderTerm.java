@@ -14,6 +14,7 @@ import io.mpreg.engine.consensus.spi.Leadership;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicatedMachine;
 import io.mpreg.engine.journal.spi.StorageDamage;
+import java.lang.System.Logger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Used by the replica's thread, apart from the methods of {@link Leadership}.
  */
 final class LeaderTerm implements Leadership {
+    private static final Logger LOG = System.getLogger(LeaderTerm.class.getName());
+
     /** The time for which a hand-over lets work in progress finish. */
     private static final long PATIENCE_MS = 1_000;
 
@@ -41,6 +44,9 @@ final class LeaderTerm implements Leadership {
      * that can read it.
      */
     private static final long DAMAGED_TURN_MS = 20_000;
+
+    /** The time without a commit after which the waiting writes fail. */
+    private static final long STALL_MS = 10_000;
 
     /** The number of quick steps after a change of the plan; later ones come with the ticks. */
     private static final int REVIEWS = 400;
@@ -57,6 +63,8 @@ final class LeaderTerm implements Leadership {
     private final long electedAt;
     private final @Nullable VoterRules voting;
     private int reviews;
+    private long lastCommit;
+    private long advancedAt;
     private boolean pausing;
     private boolean due;
     private boolean begun;
@@ -165,6 +173,22 @@ final class LeaderTerm implements Leadership {
             stepDown();
             return;
         }
+        if (isStalled()) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "replica group {0} has no leader until a majority has caught up{1}",
+                    log.identity().group(),
+                    followers
+                            .fullNode()
+                            .map(
+                                    full ->
+                                            "; the disk of node '"
+                                                    + full
+                                                    + "' is full, so free space there")
+                            .orElse(""));
+            stepDown();
+            return;
+        }
         node.broadcast();
         if (due && !begun) {
             begin();
@@ -178,6 +202,15 @@ final class LeaderTerm implements Leadership {
         if (hasBetterSuccessor()) {
             handOver(any -> true);
         }
+    }
+
+    /* A follower that cannot catch up still answers, so the lease would keep the writes waiting for ever. */
+    private boolean isStalled() {
+        if (!begun || uncommitted() == 0 || node.commitIndex() != lastCommit) {
+            lastCommit = node.commitIndex();
+            advancedAt = node.millis();
+        }
+        return node.millis() - advancedAt > STALL_MS;
     }
 
     private boolean hasBetterSuccessor() {

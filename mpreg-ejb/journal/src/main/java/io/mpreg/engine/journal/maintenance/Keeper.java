@@ -51,6 +51,8 @@ public final class Keeper {
     /** The interval between deletions of spares; some file systems free the space with a delay. */
     private static final long GIVE_UP_NANOS = 5_000_000_000L;
 
+    private static final long MEASURE_NANOS = 1_000_000_000L;
+
     private final Disk disk;
     private final JournalSettings settings;
     private final AppendLog log;
@@ -60,6 +62,11 @@ public final class Keeper {
     private final FolderWatch watch;
     private final Clock clock;
     private long gaveUp;
+    private long measured;
+
+    /** True while the disk has no room for a segment, so other stores on it may be full. */
+    private boolean crowded;
+
     private volatile long recycled;
 
     public Keeper(
@@ -78,6 +85,7 @@ public final class Keeper {
         this.compaction = new Compaction(log, writer, relocation);
         this.watch = new FolderWatch(disk, log, clock);
         this.clock = clock;
+        this.measured = clock.nanos();
         this.gaveUp = clock.nanos() - GIVE_UP_NANOS;
     }
 
@@ -106,9 +114,11 @@ public final class Keeper {
             boolean again = !log.failed();
             if (again) {
                 watch.check();
+                measure();
             }
             while (again) {
                 again = drop();
+                again |= shedSpare();
                 again |= supply();
                 again |= compact();
                 again |= log.isFull() && leaveHead();
@@ -128,6 +138,32 @@ public final class Keeper {
             LOG.log(Logger.Level.ERROR, failure.toString(), e);
         }
         return any;
+    }
+
+    private void measure() {
+        long now = clock.nanos();
+        if (now - measured >= MEASURE_NANOS) {
+            measured = now;
+            crowded = files.isCrowded();
+        }
+    }
+
+    /** Deletes a spare that the journal does not need, if the disk is crowded. */
+    private boolean shedSpare() throws IOException {
+        synchronized (files) {
+            Segment surplus =
+                    crowded && files.finishDeletion()
+                            ? log.with(
+                                    chain ->
+                                            chain.spares() > JournalSettings.RESERVE + 1
+                                                    ? chain.removeSpare()
+                                                    : null)
+                            : null;
+            if (surplus != null) {
+                files.delete(surplus);
+            }
+            return surplus != null;
+        }
     }
 
     /** Prepares segments up to one more than the reserve; false if none was made. */
@@ -326,7 +362,7 @@ public final class Keeper {
 
     private boolean compacts(SegmentChain chain) {
         Segment oldest = chain.oldest();
-        boolean full = log.isFull();
+        boolean full = log.isFull() || crowded;
         boolean light = oldest.liveBytes() <= oldest.room() / LIGHT_PART;
         int from = light ? settings.compactFrom() / 2 : settings.compactFrom();
         if (settings.liveShare() == 0

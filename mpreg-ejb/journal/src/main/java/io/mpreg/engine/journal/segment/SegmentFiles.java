@@ -70,6 +70,15 @@ public final class SegmentFiles {
                 : null;
     }
 
+    /** Returns whether the disk is known to have no room for a further segment. */
+    public boolean isCrowded() {
+        try {
+            return disk.free() < settings.segmentBytes() + headroom;
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
     /** Returns the size that segments of a present size can reach. */
     public long capacity(long bytes) {
         long limit = settings.maxBytes() > 0 ? settings.maxBytes() : Long.MAX_VALUE;

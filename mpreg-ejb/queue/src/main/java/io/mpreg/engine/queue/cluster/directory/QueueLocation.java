@@ -97,7 +97,7 @@ public record QueueLocation(
         return switch (state) {
             case SERVED -> "its node '" + node + "' does not answer or is moving it; try again";
             case ELECTING ->
-                    "this node reaches no majority of its replicas; start the missing nodes, or use a node that reaches them. If they are gone for good, run 'mpreg cluster recover'";
+                    "this node reaches no majority of its replicas; start the missing nodes, or use a node that reaches them. A replica that is behind counts once it has caught up, for which its disk needs room. If the nodes are gone for good, run 'mpreg cluster recover'";
             case AWAY ->
                     "its owner, node '"
                             + node
