@@ -90,8 +90,10 @@ final class ElectionGuard {
         goal = new LogEnd(0, 0);
     }
 
+    /* The leader counts a replica as current before that has heard of the commit. */
     boolean hasCaughtUp() {
-        return node.commitIndex() >= goal.index();
+        return node.commitIndex() >= goal.index()
+                || (node.lastIndex() >= goal.index() && node.lastEntry().getTerm() == goal.term());
     }
 
     /** Returns whether the replica waits for an absent voter, because its own log is old. */
