@@ -45,7 +45,8 @@ public record SqlTable(String name, String columns) {
         try {
             return query.run(connection);
         } catch (SQLException missing) {
-            if (isTransient(missing)) {
+            // A connection that its pool has closed fails without a telling SQL state.
+            if (isTransient(missing) || !connection.isValid(TIMEOUT_SECONDS)) {
                 throw missing;
             }
         }

@@ -110,6 +110,19 @@ class WitnessDataSourceTest extends VoteTableSteps {
         assertThat(hanging.availablePermits()).isZero();
     }
 
+    @Test
+    void aConnectionThatTheServerHasClosedIsNoMissingTable() {
+        SqlTable table = new SqlTable("T", "ID INT");
+        assertFails(
+                kept.submit(
+                        connection -> {
+                            connection.close();
+                            return table.readOrCreate(connection, Connection::getAutoCommit);
+                        }),
+                ErrorCode.UNAVAILABLE,
+                "has failed");
+    }
+
     private NamedDataSource.Naming binding(Set<String> bound) {
         return name -> {
             if (!bound.contains(name)) {
