@@ -151,7 +151,7 @@ final class PairRun implements AutoCloseable {
         // A blocked caller would wait for ever on a node that dies under it.
         loads.forEach(load -> load.ending(id));
         for (int i = 0; i < 20 && !asleep.contains(id); i++) {
-            step(List.of(partnerOf(id)), STEP);
+            step(awake().stream().filter(other -> !other.equals(id)).toList(), STEP);
         }
         disk.losePowerAfter(-1, () -> {});
         kill(id);

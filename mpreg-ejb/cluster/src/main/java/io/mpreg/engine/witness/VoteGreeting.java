@@ -40,7 +40,7 @@ record VoteGreeting(
         if (seat != peer.seat || store == peer.store || peer.state.phase().isContained()) {
             return state;
         }
-        VoteState own = peer.hasSucceeded(this) ? state.relieved() : state;
+        VoteState own = peer.hasSucceeded(this) ? state.relieved() : state.acquitted(peer.state);
         // A holder that cannot reach the row learns its content from the rival.
         return own.phase().holds() && peer.confirmed && !confirmed
                 ? own.read(peer.state.turn(), false)

@@ -22,6 +22,7 @@ package io.mpreg.engine.witness;
  *  OUTDATED
  * CASTING    all groups do without the seat                     ARMED, at the next turn
  *            the row or a peer contradicts it                   OVERRULED
+ * OVERRULED  an armed peer has left that very turn to it        UNARMED, at the next turn
  * any        a recovery has revoked the seat; for OVERRULED     UNARMED, for good
  *            only one on this node
  * </pre>
@@ -133,6 +134,18 @@ record VoteState(Phase phase, long turn, long seen, long taken) {
     /** Drops the turn of an old copy, which the node has long handed on. */
     VoteState relieved() {
         return phase == Phase.RESUMING || phase == Phase.OUTDATED ? to(Phase.UNARMED, 0) : this;
+    }
+
+    /**
+     * Takes the state of a peer. A claim that it has lost can reach the row after a restore, and
+     * overrule the holder. If the peer knows of that loss, it has never cast, and never will at
+     * this turn.
+     */
+    VoteState acquitted(VoteState peer) {
+        boolean conceded = peer.phase == Phase.ARMED && peer.turn == turn - 1 && peer.taken == turn;
+        return phase == Phase.OVERRULED && conceded && Math.max(seen, taken) <= turn
+                ? to(Phase.UNARMED, turn + 1)
+                : this;
     }
 
     VoteState revoked() {
