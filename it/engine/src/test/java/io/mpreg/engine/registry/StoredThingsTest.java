@@ -162,6 +162,7 @@ class StoredThingsTest {
                             lab.cutPower("a");
                             lab.pass(20_000);
                             lab.database().repair();
+                            giveUp(lab);
                         }));
         all.add(
                 column(
@@ -173,6 +174,7 @@ class StoredThingsTest {
                             lab.cutPower("b");
                             lab.database().empty();
                             lab.start("b");
+                            giveUp(lab);
                         }));
         all.add(
                 column(
@@ -181,7 +183,8 @@ class StoredThingsTest {
                         lab -> {
                             lab.cutPower("b");
                             lab.pass(10_000);
-                            lab.start("b").awaitPair().cutPower("a");
+                            lab.start("b").awaitPair();
+                            forget(lab);
                         }));
         all.add(column("gains a witness, then lost", KEYLESS_PAIR, StoredThingsTest::gainWitness));
         return all.stream().filter(column -> isChosen(column.get())).toList();
@@ -289,6 +292,11 @@ class StoredThingsTest {
 
     private static void forget(RegistrySteps lab) {
         lab.cutPower("a");
+        giveUp(lab);
+    }
+
+    /* A parked commit waits for its node until that is forgotten. */
+    private static void giveUp(RegistrySteps lab) {
         lab.pass(10_000);
         lab.repair("b").forget("a");
     }
