@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PairBackupTest extends BackupFixture {
 
     private void formPair() {
-        nodes = new RegistrySteps(1).formPair();
+        nodes = new RegistrySteps(1, "mpreg.queue.replicas", "mail=1").formPair();
     }
 
     private void survive(String lost, boolean restarts) {
@@ -43,7 +43,7 @@ class PairBackupTest extends BackupFixture {
     void aQueueComesBackWithItsReplicas(String lost, String survivor, boolean restarts) {
         at = survivor;
         formPair();
-        queues(lost).create(QueueSpec.named("mail"));
+        queues(lost).create(QueueSpec.builder("mail").replicas(3).build());
         fill("mail", 0, 10);
         survive(lost, restarts);
         send(200, "GET /backup");

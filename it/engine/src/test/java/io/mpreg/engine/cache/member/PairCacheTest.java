@@ -10,6 +10,7 @@ import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cluster.spi.Witness;
 import io.mpreg.engine.registry.RegistrySteps;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -64,6 +65,7 @@ class PairCacheTest {
     void aCounterGoesOnWithoutAFailureWhileBothNodesDieInTurn(String first, String second) {
         increment(first, "count");
         increment(first, "untouched");
+        lab.database().slow(Duration.ofMillis(500));
         lab.cutPower(first);
         assertThat(increment(second, "count")).isEqualTo(2);
 

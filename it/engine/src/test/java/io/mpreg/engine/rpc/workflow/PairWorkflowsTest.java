@@ -85,11 +85,14 @@ class PairWorkflowsTest extends ClusterFixture {
             finish(loser, "earlier");
             charged.clear();
         }
-        lab.database().away(loser);
+        lab.database().away(loser, winner);
         lab.network().isolate(loser);
 
         assertThatThrownBy(() -> order(loser, "new")).hasMessageContaining("MPREG-1503");
         lab.pass(6_000);
+        lab.database().repair();
+        lab.database().away(loser);
+        lab.pass(10_000);
         finish(winner, "new");
         lab.heal();
         order(loser, "new");
