@@ -183,7 +183,7 @@ final class VotePeers {
                     case OUTDATED ->
                             "has started from an old copy of its data folder, which lacks what it has confirmed alone. Start it with its latest folder. If that is lost, start it with an empty one while its partner serves, or else run 'mpreg cluster recover' on the node with the later data";
                     case OVERRULED ->
-                            "is overruled: the database has forgotten a commit, and both nodes have served alone. It refuses service, and its data folder keeps what it has confirmed. Stop it, move that folder away, and start it again. To go on with its data instead, do that to its partner, and run 'mpreg cluster recover' on this node";
+                            "is overruled: the database has forgotten a commit, and both nodes may have served alone. It refuses service, and its data folder keeps what it has confirmed. If its partner serves, stop this node, move that folder away, and start it again. Otherwise, or to go on with its data instead, do that to its partner, and run 'mpreg cluster recover' on this node";
                     case SPLIT ->
                             "and its partner both serve alone, because the database has forgotten a commit. Let both reach one primary database, which overrules one of them; or stop one, move its data folder away, and start it again";
                 };
