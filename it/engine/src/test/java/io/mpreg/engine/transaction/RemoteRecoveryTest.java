@@ -62,7 +62,7 @@ class RemoteRecoveryTest {
     @CsvSource({"false, a, b", "false, b, c", "true, a, b", "true, b, a"})
     void theOthersListAndDecideAllBranchesAlsoAfterARestart(
             boolean pair, String lost, String other) {
-        form(pair, "auto");
+        form(pair, pair ? "auto" : "xa-branches=auto, #=auto");
         prepare(lost, 1, "out");
         prepare(lost, 2, "out");
         at(lost).prepare(
@@ -93,7 +93,7 @@ class RemoteRecoveryTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aNodeThatIsCutOffConfirmsNoCommitThatTheOthersListAsOpen(boolean pair) {
-        form(pair, "auto");
+        form(pair, pair ? "auto" : "xa-branches=auto, #=auto");
         prepare("a", 1, "out");
         lab.database().away("a");
         lab.isolate("a");
@@ -110,7 +110,7 @@ class RemoteRecoveryTest {
 
     @Test
     void aNodeWithoutThePledgeIsWaitedFor() {
-        form(false, "xa-branches=1, #=auto");
+        form(false, "auto");
         lab.crash("a");
         lab.pass(6_000);
 
@@ -123,7 +123,7 @@ class RemoteRecoveryTest {
         lab = new CommitSteps(1, SimJournal.SEGMENT, keys);
         lab.create("b", "single", 1);
         prepare("a", 1, "single");
-        keys.put("mpreg.queue.replicas", "3");
+        keys.put("mpreg.queue.replicas", "xa-branches=3");
         lab.crash("a");
         lab.start("a").pass(8_000);
         lab.crash("a");

@@ -56,8 +56,8 @@ public interface BranchClient {
 
     /**
      * Returns the caller's branches on all nodes that are prepared, or decided by an operator. It
-     * needs all nodes. Where queues are replicated by default, a remote client needs a majority
-     * instead, also to prepare and to commit.
+     * needs all nodes. With a witness, or a replica rule for {@code xa-branches}, a remote client
+     * needs a majority instead, also to prepare and to commit.
      */
     List<Branch> recover();
 

@@ -540,6 +540,12 @@ public final class DeferredSends {
         return shared.settings.replication().replicas(name, nodes);
     }
 
+    /** Returns whether a rule of {@code mpreg.queue.replicas} is for exactly this name. */
+    public boolean hasReplicaRule(String name) {
+        return shared.settings.replication().defaults().stream()
+                .anyMatch(rule -> rule.pattern().value().equals(name));
+    }
+
     /** Returns whether a queue is in this node's own store, and no restart finds its messages. */
     public boolean isVolatile(String queue) {
         LiveQueue own = placement.served().own().find(queue);

@@ -61,9 +61,11 @@ final class BranchPledges {
         return covers(sender) && (pledged.contains(self) || isWanted());
     }
 
+    /* The pledge makes a commit need a majority, so a wildcard that 0.4.0 has read does not ask for it. */
     private boolean isWanted() {
         Standing standing = cluster.standing();
         return cluster.releaseGate().hasReached(ReleaseLevel.V0_5)
+                && (standing.quorum().isSeated() || store.hasReplicaRule(RULE))
                 && store.defaultReplicas(RULE, standing.quorum().places(standing.nodes().size()))
                         > 1;
     }
