@@ -1,17 +1,15 @@
 package io.mpreg.engine.queue.cluster;
 
-import io.mpreg.engine.cluster.spi.Freshness;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.QueueBinding;
-import io.mpreg.engine.cluster.spi.Standing;
+import io.mpreg.engine.cluster.spi.Freshness;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.time.SerialLoop;
 import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -147,8 +145,6 @@ public final class ConfiguredBindings implements Freshness {
         }
         return made;
     }
-
-    
 
     void close() {
         closed = true;
