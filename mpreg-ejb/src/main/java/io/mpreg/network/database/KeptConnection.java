@@ -3,6 +3,7 @@ package io.mpreg.network.database;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.engine.time.Worker;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
@@ -85,8 +86,9 @@ final class KeptConnection implements AutoCloseable {
     }
 
     private void startThread() {
-        Thread thread = platform.threads().newThread(this::run);
-        thread.start();
+        Worker worker = Worker.of(platform.threads(), this::run);
+        worker.start();
+        Thread thread = worker.thread();
         threads.add(thread);
         connecting.add(thread);
         current = thread;

@@ -29,6 +29,10 @@ public final class Worker {
         thread.start();
     }
 
+    public Thread thread() {
+        return thread;
+    }
+
     /** Wakes the worker if it is parked. The call is cheap while the worker is busy. */
     public void wake() {
         if (waiting) {
