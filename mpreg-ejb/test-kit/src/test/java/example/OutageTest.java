@@ -20,13 +20,13 @@ import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.faulttolerance.exceptions.CircuitBreakerOpenException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -41,10 +41,7 @@ class OutageTest {
     @Singleton
     public static class Shop {
         final List<Integer> done = new CopyOnWriteArrayList<>();
-
-        /** Its tasks begin after the method has returned, and the kit waits for them. */
-        final Executor background = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
-
+        final Queue<Runnable> background = new ConcurrentLinkedQueue<>();
         volatile RuntimeException outage = new CircuitBreakerOpenException();
 
         @Inject MpregClient mpreg;
@@ -73,14 +70,14 @@ class OutageTest {
         @MpregSubscribe("stage")
         @SubscriptionOptions(durable = "stage", persistent = true)
         public CompletionStage<Void> stage(int order) {
-            return CompletableFuture.runAsync(() -> work(order), background);
+            return CompletableFuture.runAsync(() -> work(order), background::add);
         }
 
         @MpregSubscribe("future")
         @SubscriptionOptions(durable = "future", persistent = true)
         public Future<?> future(int order) {
             FutureTask<?> task = new FutureTask<>(() -> work(order), null);
-            background.execute(task);
+            background.add(task);
             return task;
         }
     }
@@ -107,7 +104,12 @@ class OutageTest {
     }
 
     private void pass(int seconds) {
-        node.advance(Duration.ofSeconds(seconds));
+        for (int i = 0; i < seconds; i++) {
+            while (!shop.background.isEmpty()) {
+                shop.background.remove().run();
+            }
+            node.advance(Duration.ofSeconds(1));
+        }
     }
 
     private void recover() {
