@@ -8,6 +8,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.replica.ReplicaGroup;
 import io.mpreg.api.rpc.Command;
@@ -90,6 +91,7 @@ class PairLifeCycleTest {
     void aPairLosesTheKeyAndGainsANewSeat() {
         long first = pair();
         lab.witness(false);
+        lab.keys.put("mpreg.queue.replicas", "auto");
         restart("a");
         assertVoters("a", "b");
         restart("b");
@@ -263,13 +265,55 @@ class PairLifeCycleTest {
         assertVoters("a", "b", "d");
     }
 
-    @Test
-    void aNumberOfReplicasStillNeedsItsMajority() {
-        three("orders=3, #=auto");
+    @ParameterizedTest
+    @ValueSource(strings = {"in the key", "at the creation", "later", "perhaps, under 0.4.0"})
+    void aNumberOfReplicasStillNeedsItsMajority(String asked) {
+        boolean old = asked.endsWith("0.4.0");
+        lab.network().installRelease(old ? ReleaseLevel.V0_4 : ReleaseLevel.V0_5, "c");
+        three(asked.equals("in the key") ? "orders=3, #=auto" : "auto");
+        if (asked.equals("at the creation")) {
+            lab.at("a").delete(QUEUE);
+            lab.at("a").create(numbered(QUEUE));
+        } else if (asked.equals("later")) {
+            lab.at("a").configure(numbered(QUEUE));
+        }
         removeThird();
+        lab.pass(3_000);
         lab.leave("b");
         lab.pass(5_000);
         assertThat(group().leader()).isEmpty();
+    }
+
+    @Test
+    void aNodeAloneRefusesANumberOfReplicasAndGoesOn() {
+        lab.keys.put("mpreg.queue.replicas", "auto");
+        lab.form("a", "b");
+        begin();
+        lab.start("c").pass(15_000);
+        removeThird();
+        lab.leave("b");
+        lab.pass(100);
+        assertThatThrownBy(() -> lab.at("a").create(numbered("other")))
+                .hasMessageContaining("one disk");
+        assertThatThrownBy(() -> lab.at("a").configure(numbered(QUEUE)))
+                .hasMessageContaining("one disk");
+        assertServes();
+    }
+
+    @Test
+    void aNumberOfReplicasSilencesTheProxyOfADrain() {
+        three("auto");
+        removeThird();
+        lab.node("b").departure().drain();
+        lab.pass(8_000);
+        lab.at("a").configure(numbered(QUEUE));
+        assertServes();
+        kill("b");
+        assertThat(group().leader()).isEmpty();
+    }
+
+    private static QueueSpec numbered(String queue) {
+        return QueueSpec.builder(queue).replicas(3).build();
     }
 
     @Test

@@ -10,7 +10,6 @@ import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.cluster.spi.Quorum;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.raft.StoreAge;
@@ -103,7 +102,7 @@ public final class ConsensusGroups implements AutoCloseable {
                         this::token,
                         directory::nodesWithSpace,
                         directory::newcomers,
-                        this::allowsProxy,
+                        group -> elastic.test(group),
                         new StoreAge(cluster, disk, "replicas", ConsensusProtocol.QUEUES),
                         directory::announce,
                         new LongAdder());
@@ -138,12 +137,7 @@ public final class ConsensusGroups implements AutoCloseable {
 
     /** Returns whether a group goes on with one of two nodes if the other stops in order. */
     public boolean allowsProxy(ReplicaIdentity replica) {
-        return replica.size() == 3
-                && cluster.releaseGate().hasReached(ReleaseLevel.V0_5)
-                && !cluster.standing().quorum().isSeated()
-                && cluster.standing().expected().size() == 2
-                && (replica.founders().stream().anyMatch(ReplicaId::isSeat)
-                        || elastic.test(replica.group()));
+        return host.allowsProxy(replica);
     }
 
     public LogSalvage salvage() {

@@ -40,9 +40,12 @@ public class QueueLoad implements AuditedLoad {
 
     /** Creates the queue. */
     public QueueLoad(ReplicaSteps lab, QueueSpec.Builder builder, Predicate<String> asleep) {
+        this(lab, builder.replicas(3).maxRetries(1_000).backoff(Duration.ZERO).build(), asleep);
+    }
+
+    QueueLoad(ReplicaSteps lab, QueueSpec spec, Predicate<String> asleep) {
         this.lab = lab;
         this.asleep = asleep;
-        QueueSpec spec = builder.replicas(3).maxRetries(1_000).backoff(Duration.ZERO).build();
         queue = spec.name();
         lab.queues("a").create(spec);
     }

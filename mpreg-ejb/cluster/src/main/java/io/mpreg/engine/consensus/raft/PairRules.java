@@ -27,7 +27,7 @@ record PairRules(MemberChanges changes, Quorum quorum, Collection<RaftEndpoint> 
         }
         if (!quorum.isSeated()) {
             return stopping()
-                    .filter(any -> changes.host().allowsProxy().test(changes.identity()))
+                    .filter(any -> changes.host().allowsProxy(changes.identity()))
                     .map(
                             partner ->
                                     List.of(

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * @param tokens gives positive random numbers
  * @param nodesByLoad gives the nodes that have space for a replica, the one with the fewest first
  * @param newcomers gives those of them that have just joined with an empty disk
- * @param allowsProxy tells whether a group may go on with one node while the other is stopped
+ * @param elastic tells whether the data of a group may be confirmed on one disk
  * @param announcements receives each change of a replica's status
  * @param dropped counts the frames that met a full lane or inbox
  */
@@ -34,10 +34,19 @@ public record ReplicaHost(
         LongSupplier tokens,
         Supplier<List<String>> nodesByLoad,
         Supplier<List<String>> newcomers,
-        Predicate<ReplicaIdentity> allowsProxy,
+        Predicate<String> elastic,
         StoreAge age,
         Consumer<GroupStatus> announcements,
         LongAdder dropped) {
+
+    /** Returns whether a group gets a proxy if one of its nodes stops in order now. */
+    public boolean allowsProxy(ReplicaIdentity replica) {
+        return replica.size() == 3
+                && cluster.releaseGate().hasReached(ReleaseLevel.V0_5)
+                && !cluster.standing().quorum().isSeated()
+                && cluster.standing().expected().size() == 2
+                && elastic.test(replica.group());
+    }
 
     /** Returns whether all nodes know the {@link LogHistory} in frames, entries and snapshots. */
     boolean sharesHistory() {

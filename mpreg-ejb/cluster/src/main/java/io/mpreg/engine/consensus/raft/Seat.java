@@ -31,7 +31,8 @@ record Seat(ReplicaHost host, LibraryNode node, ElectionGuard guard) {
         // An old copy of the log may have a proxy that the group has ended since. So after a start
         // the other node must have elected or led this replica.
         return voter.equals(RaftMember.of(node.api().getLocalEndpoint()).proxy())
-                && guard.hasCaughtUp();
+                && guard.hasCaughtUp()
+                && host.elastic().test(node.api().getGroupId().toString());
     }
 
     /** Returns the answer to a request of this replica, or null for silence. */

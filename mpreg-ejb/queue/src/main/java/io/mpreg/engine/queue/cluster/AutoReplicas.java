@@ -50,18 +50,14 @@ final class AutoReplicas {
                         .toList();
         asking =
                 Futures.forAll(
-                        due,
-                        queue ->
-                                context.definitions()
-                                        .maintain(
-                                                queue,
-                                                present ->
-                                                        hasOneCopy(present)
-                                                                ? present.withChange(
-                                                                        change ->
-                                                                                change.wanting(
-                                                                                        REPLICAS))
-                                                                : present));
+                        due, queue -> context.definitions().maintain(queue, this::withThree));
+    }
+
+    private QueueDefinition withThree(QueueDefinition queue) {
+        return hasOneCopy(queue)
+                ? queue.withChange(change -> change.wanting(REPLICAS))
+                        .withAuto(context.marksAuto(queue.name()))
+                : queue;
     }
 
     private static boolean hasOneCopy(QueueDefinition queue) {

@@ -70,6 +70,7 @@ record DefinitionMerge(QueueSettings defaults) implements DefinitionKind.Merger 
                 .forEach(binding -> bindings.putIfAbsent(binding.patterns(), binding));
         return winner.with(retaining(winner.settings(), loser.settings()))
                 .withOwnRetries(winner.ownRetries() || loser.ownRetries())
+                .withAuto(winner.auto() && (loser.auto() || loser.settings().replicas() == 1))
                 .withGroups(loser.groups(), inherit)
                 .withBindings(QueueBindings.withinLimits(bindings.values()));
     }

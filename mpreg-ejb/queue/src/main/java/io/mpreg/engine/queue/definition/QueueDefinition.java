@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  *     deletion. The group's leader decides, and any change confirms it.
  * @param change the change of its number of replicas
  * @param ownRetries as in {@link StoredQueue}
+ * @param auto true if it is known that nobody has asked for its replicas by number
  */
 public record QueueDefinition(
         String name,
@@ -41,7 +42,8 @@ public record QueueDefinition(
         Optional<QueueSubscription> subscription,
         boolean tentative,
         ReplicaChange change,
-        boolean ownRetries) {
+        boolean ownRetries,
+        boolean auto) {
     // The stored codes for where a queue's messages are: on one node, in a replica group, or in a
     // replica group with a tentative definition (see the parameter above).
     private static final int AT_NODE = 0;
@@ -61,7 +63,8 @@ public record QueueDefinition(
                 queue.subscription(),
                 false,
                 ReplicaChange.NONE,
-                queue.ownRetries());
+                queue.ownRetries(),
+                false);
     }
 
     /** Returns the queue as an empty store gets it. */
@@ -111,6 +114,10 @@ public record QueueDefinition(
 
     public QueueDefinition withOwnRetries(boolean own) {
         return changed(draft -> draft.ownRetries = own);
+    }
+
+    public QueueDefinition withAuto(boolean value) {
+        return changed(draft -> draft.auto = value);
     }
 
     public QueueDefinition withChange(UnaryOperator<ReplicaChange> edit) {
@@ -165,8 +172,11 @@ public record QueueDefinition(
                             .octet(homeKind())
                             .text(home.id());
                     out.texts(inheriting);
-                    if (!change.equals(ReplicaChange.NONE)) {
+                    if (auto || !change.equals(ReplicaChange.NONE)) {
                         change.write(out);
+                    }
+                    if (auto) {
+                        out.flag(true);
                     }
                 });
     }
@@ -193,7 +203,8 @@ public record QueueDefinition(
                 queue.subscription(),
                 homeKind == TENTATIVELY_AT_GROUP,
                 in.hasMoreFields() ? ReplicaChange.read(in) : ReplicaChange.NONE,
-                queue.ownRetries());
+                queue.ownRetries(),
+                in.hasMoreFields() && in.flag());
     }
 
     /** Returns a changed copy, which is not tentative unless the edit says so. */
@@ -211,7 +222,8 @@ public record QueueDefinition(
                 next.subscription,
                 next.tentative,
                 next.change,
-                next.ownRetries);
+                next.ownRetries,
+                next.auto);
     }
 
     /** The components that change. */
@@ -225,6 +237,7 @@ public record QueueDefinition(
         boolean tentative;
         ReplicaChange change;
         boolean ownRetries;
+        boolean auto;
 
         Draft(QueueDefinition from) {
             home = from.home;
@@ -235,6 +248,7 @@ public record QueueDefinition(
             subscription = from.subscription;
             change = from.change;
             ownRetries = from.ownRetries;
+            auto = from.auto;
         }
     }
 }

@@ -82,6 +82,9 @@ public interface QueueReplication {
                         + " nodes, but this node is in no cluster; set mpreg.cluster.seeds, or ask for 1");
     }
 
+    /** Throws if a queue cannot have a fixed number of replicas now. */
+    default void admitNumber(String name) {}
+
     /** Returns whether a group has a queue. It fails unless this node leads it and has read it. */
     default CompletableFuture<Boolean> has(String group, String name) {
         return CompletableFuture.completedFuture(false);

@@ -11,6 +11,7 @@ import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.consensus.spi.AttachmentSource;
 import io.mpreg.engine.consensus.spi.Leadership;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.consensus.spi.ReplicatedMachine;
 import io.mpreg.engine.memory.MemoryAccount;
@@ -23,6 +24,7 @@ import io.mpreg.engine.queue.live.QueueReplication;
 import io.mpreg.engine.queue.spi.ReplicaSettings;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.time.SerialLoop;
+import io.mpreg.engine.topic.QueueKind;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -227,10 +229,35 @@ public final class ReplicatedQueues implements QueueReplication {
                 .toList();
     }
 
-    /** Returns whether {@code auto} is set, and covers all queues of a group. */
+    /** Returns whether all queues of a group have their replicas from {@code auto} alone. */
     private boolean followsCluster(String group) {
         ReplicaSettings settings = shared.settings.replication();
-        return settings.hasAuto() && queuesOf(group).stream().allMatch(settings::isAuto);
+        return settings.hasAuto()
+                && definitions
+                        .queuesAt(QueueHome.group(group))
+                        .allMatch(
+                                queue ->
+                                        settings.isAuto(queue.name())
+                                                && (queue.definition().auto()
+                                                        || QueueKind.of(queue.name())
+                                                                .isReserved()));
+    }
+
+    /* Such a queue would silence the proxy, and so stop the other queues of its group. */
+    @Override
+    public void admitNumber(String name) {
+        if (cluster.members().size() == 1
+                && groups.directory().all().stream()
+                        .filter(group -> group.leader().isPresent())
+                        .flatMap(group -> group.status().members().stream())
+                        .anyMatch(ReplicaId::isProxy)) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "queue '"
+                            + name
+                            + "' cannot get a fixed number of replicas while this node confirms on one disk; start the other node",
+                    Map.of("queue", name, "field", "replicas"));
+        }
     }
 
     List<String> queuesOf(String group) {

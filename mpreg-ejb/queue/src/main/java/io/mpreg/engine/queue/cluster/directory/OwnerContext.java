@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -87,5 +88,11 @@ public record OwnerContext(
 
     public static MpregException stopping() {
         return MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
+    }
+
+    /** Returns whether {@code auto} covers a queue, and all nodes keep that in its definition. */
+    public boolean marksAuto(String queue) {
+        return shared().settings.replication().isAuto(queue)
+                && cluster().releaseGate().hasReached(ReleaseLevel.V0_5);
     }
 }

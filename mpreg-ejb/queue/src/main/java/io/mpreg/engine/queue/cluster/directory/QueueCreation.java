@@ -59,17 +59,23 @@ public final class QueueCreation {
         return create(
                 fresh(spec.name(), settings, by)
                         .withOwnRetries(QueueArguments.ownRetries(spec, false)),
-                by);
+                by,
+                // The node itself only passes on the number of its configuration.
+                by != null && spec.replicas().isPresent());
     }
 
     /** Creates a queue with a definition that has no number and no id yet. */
     public boolean create(StoredQueue fresh, @Nullable Permissions by) {
+        return create(fresh, by, true);
+    }
+
+    private boolean create(StoredQueue fresh, @Nullable Permissions by, boolean numbered) {
         String name = fresh.name();
         if (awaitKnown(name).isPresent()) {
             awaitBarrier();
             return false;
         }
-        return context.await(definitions.create(define(fresh, by))) && store(name);
+        return context.await(definitions.create(define(fresh, by, numbered))) && store(name);
     }
 
     /** Creates a missing queue for a sender, which is null if it is the node, without blocking. */
@@ -81,7 +87,7 @@ public final class QueueCreation {
                                 definitions.find(name) != null
                                         ? CompletableFuture.completedFuture(false)
                                         : definitions.create(
-                                                define(implicit(name, sender), sender)),
+                                                define(implicit(name, sender), sender, false)),
                         creator)
                 .thenApplyAsync(created -> created && store(name), creator);
     }
@@ -172,11 +178,18 @@ public final class QueueCreation {
         return StoredQueue.fresh(name, settings, by == null ? "" : by.caller().owner());
     }
 
-    private QueueDefinition define(StoredQueue fresh, @Nullable Permissions by) {
+    private QueueDefinition define(StoredQueue fresh, @Nullable Permissions by, boolean numbered) {
         String name = fresh.name();
         QueueSettings settings = fresh.settings();
+        boolean auto =
+                settings.replicas() > 1
+                        && context.marksAuto(name)
+                        && (!numbered || QueueKind.of(name).isReserved());
         QueueHome home;
         if (settings.replicas() > 1) {
+            if (!auto) {
+                context.host().replication().admitNumber(name);
+            }
             if (fresh.subscription().isEmpty()) {
                 admitReplicated(name, by);
             }
@@ -190,7 +203,7 @@ public final class QueueCreation {
                             ? QueueHome.node(directory.hosts().homeFor(name).node())
                             : context.here();
         }
-        return QueueDefinition.of(home, fresh);
+        return QueueDefinition.of(home, fresh).withAuto(auto);
     }
 
     /**

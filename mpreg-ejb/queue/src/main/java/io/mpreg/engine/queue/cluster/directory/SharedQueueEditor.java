@@ -73,6 +73,9 @@ public record SharedQueueEditor(OwnerContext context, QueueCreation creation, Kn
 
     @Override
     public QueueSettings configure(QueueSpec spec) {
+        if (spec.replicas().orElse(1) > 1) {
+            context.host().replication().admitNumber(queue.name());
+        }
         QueueDefinition wanted = configured(spec, queue.definition());
         if (wanted.change().wanted() != 0
                 && wanted.change().wanted() != queue.definition().change().wanted()) {
@@ -106,8 +109,11 @@ public record SharedQueueEditor(OwnerContext context, QueueCreation creation, Kn
                         .withOwnRetries(QueueArguments.ownRetries(spec, present.ownRetries()));
         return spec.replicas().isEmpty()
                 ? next
-                : next.withChange(
-                        change -> change.wanting(asked == has ? 0 : ReplicaSettings.check(asked)));
+                : next.withAuto(false)
+                        .withChange(
+                                change ->
+                                        change.wanting(
+                                                asked == has ? 0 : ReplicaSettings.check(asked)));
     }
 
     @Override
