@@ -43,7 +43,6 @@ import io.mpreg.engine.registry.voter.RegistryMachine;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.wire.form.Nothing;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +64,6 @@ import java.util.function.LongSupplier;
  */
 public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     private static final DefinitionKind NODES = DefinitionKind.of(NodeRecord.KIND);
-    private static final Duration SEAT_TIME = Duration.ofSeconds(2);
 
     private final Cluster cluster;
     private final RegistryDisk disk;
@@ -447,10 +445,6 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
             await(IdReview.demand(this, node, cluster.clock().next()));
         }
         await(maintain(NODES, node, present -> Optional.empty()));
-        if (cluster.members().size() == 2 && cluster.witness().allowsSeat()) {
-            // The caller reports the groups for which nothing takes the node's place.
-            await(context.workers.until(() -> currency.quorum().isSeated(), SEAT_TIME));
-        }
     }
 
     /**
