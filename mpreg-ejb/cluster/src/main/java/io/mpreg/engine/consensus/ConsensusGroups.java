@@ -10,6 +10,7 @@ import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.cluster.spi.Quorum;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.raft.StoreAge;
@@ -138,6 +139,16 @@ public final class ConsensusGroups implements AutoCloseable {
     /** Returns whether a group goes on with one of two nodes if the other stops in order. */
     public boolean allowsProxy(ReplicaIdentity replica) {
         return host.allowsProxy(replica);
+    }
+
+    /**
+     * Ends the groups of imported replicas, with a test for those that this node leads and finds
+     * empty.
+     */
+    public void dissolveImported(Predicate<String> empty) {
+        if (cluster.releaseGate().hasReached(ReleaseLevel.V0_5)) {
+            recovery().dissolveImported(empty);
+        }
     }
 
     public LogSalvage salvage() {

@@ -58,7 +58,8 @@ public final class GroupDirectory {
         DAMAGED,
         SET_ASIDE,
         ABSTAINS,
-        ORPHANED
+        ORPHANED,
+        IMPORTED
     }
 
     GroupDirectory(Cluster cluster, String kind) {
@@ -119,6 +120,14 @@ public final class GroupDirectory {
         return isOrphaned(id) || isLeaderlessWith(Mark.ABSTAINS, id);
     }
 
+    /** Returns whether another holder has marked a group as imported, or this one as the last. */
+    boolean isDissolved(String id) {
+        Set<Member> all = holders(id);
+        return all.stream()
+                .filter(member -> all.size() == 1 || !member.equals(cluster.self()))
+                .anyMatch(member -> has(member, Mark.IMPORTED, id));
+    }
+
     private boolean isLeaderlessWith(Mark mark, String id) {
         return leader(id).isEmpty()
                 && holders(id).stream().anyMatch(member -> has(member, mark, id));
@@ -159,6 +168,7 @@ public final class GroupDirectory {
     void withdraw(String id) {
         mark(Mark.ABSTAINS, id, false);
         mark(Mark.ORPHANED, id, false);
+        mark(Mark.IMPORTED, id, false);
         cluster.catalog().remove(kind, id);
         update(cluster.self(), id, null);
     }

@@ -5,6 +5,7 @@ import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.consensus.GroupDirectory.Mark;
 import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.RaftReplica;
 import io.mpreg.wire.Sha256;
@@ -13,10 +14,12 @@ import io.mpreg.wire.form.Nothing;
 import java.lang.System.Logger;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Continues a group that has lost its majority from its best surviving replica. The group gets a
@@ -27,6 +30,11 @@ import java.util.function.LongSupplier;
  */
 public final class GroupRecovery {
     private static final Logger LOG = System.getLogger(GroupRecovery.class.getName());
+
+    /**
+     * The start of the id of a diverged replica's group. No slot has it, so it gets no new queue.
+     */
+    private static final String IMPORT = "import-";
 
     private record Secession(String group, String successor) {}
 
@@ -111,7 +119,7 @@ public final class GroupRecovery {
         for (RaftReplica replica : replicas.all()) {
             if (replica.hasDiverged()) {
                 String group = replica.identity().group();
-                String successor = successorOf(group);
+                String successor = IMPORT + successorOf(group);
                 separation =
                         replicas.separate(replica, successor)
                                 .thenRun(
@@ -121,6 +129,30 @@ public final class GroupRecovery {
                                                         "the leader of replica group {0} contradicts the log on this node, as after a start of most nodes from old copies. This replica goes on as group {1}, and its messages are imported; consumed ones may be delivered again",
                                                         group,
                                                         successor));
+            }
+        }
+    }
+
+    /**
+     * Deletes the replicas of such groups once they are empty. The leader announces that while all
+     * are present, and goes last.
+     *
+     * @param empty tells whether this node leads a group that has no queue, and is the home of none
+     */
+    void dissolveImported(Predicate<String> empty) {
+        for (String group : replicas.groups()) {
+            if (!group.startsWith(IMPORT)) {
+                continue;
+            }
+            if (empty.test(group)
+                    && directory
+                            .find(group)
+                            .map(directory::behind)
+                            .equals(Optional.of(List.of()))) {
+                directory.mark(Mark.IMPORTED, group, true);
+            }
+            if (directory.isDissolved(group)) {
+                var unused = replicas.discard(group);
             }
         }
     }

@@ -13,6 +13,7 @@ import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.RaftReplica;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.raft.SoleVoter;
+import io.mpreg.engine.consensus.raft.StoreAge.Finding;
 import io.mpreg.engine.consensus.spi.AttachmentSource;
 import io.mpreg.engine.consensus.spi.GroupStatus;
 import io.mpreg.engine.consensus.spi.MachineFiles;
@@ -293,14 +294,13 @@ final class HostedReplicas {
     }
 
     /* A committed list of members that is later than a replica and lacks it proves its removal. */
-    private void observe(GroupStatus status) {
+    void observe(GroupStatus status) {
         of(status.id()).ifPresent(this::agreesWithLeader);
         Predicate<RaftReplica> removed =
                 mine ->
                         status.membersIndex() > mine.identity().since()
                                 && !status.members().contains(mine.identity().self())
-                                && !mine.hasDiverged()
-                                && !mine.contradicts(status);
+                                && mine.inspect(status) == Finding.INTACT;
         if (of(status.id()).filter(removed).isPresent()) {
             inTurn(() -> removeIf(status.id(), removed));
         }
@@ -308,15 +308,17 @@ final class HostedReplicas {
 
     /* A leader sends no frames to a replica that it has replaced, or that is younger than its copy. */
     private boolean agreesWithLeader(RaftReplica replica) {
-        Optional<GroupStatus> leader =
+        Finding finding =
                 directory
                         .find(replica.identity().group())
                         .map(GroupDirectory.KnownGroup::status)
-                        .filter(GroupStatus::leading);
-        if (leader.filter(replica::contradicts).isPresent()) {
+                        .filter(GroupStatus::leading)
+                        .map(replica::inspect)
+                        .orElse(Finding.PENDING);
+        if (finding == Finding.RESTORED) {
             replica.diverge();
         }
-        return leader.isPresent() && !replica.hasDiverged();
+        return finding == Finding.INTACT;
     }
 
     private CompletableFuture<?> removeIf(String group, Predicate<RaftReplica> condition) {

@@ -110,6 +110,10 @@ public final class StoreHealing {
                             && (directory.holders(group).size() == 1
                                     || !directory.isSeated(group)));
             caughtUp &= condition.caughtUp() || isAbandoned(group);
+            if (!condition.caughtUp()) {
+                // The announcement may have come before the stamps by which it is judged.
+                directory.find(group).map(KnownGroup::status).ifPresent(replicas::observe);
+            }
             if (condition.wedged() && !replica.hasDiverged() && canSpare(group)) {
                 LOG.log(
                         Logger.Level.WARNING,

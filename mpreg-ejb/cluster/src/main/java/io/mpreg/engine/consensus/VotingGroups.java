@@ -6,6 +6,7 @@ import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.RaftReplica;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.raft.StoreAge;
+import io.mpreg.engine.consensus.raft.StoreAge.Finding;
 import io.mpreg.engine.consensus.spi.AgeVerdict;
 import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.consensus.spi.MachineImage;
@@ -89,6 +90,11 @@ public final class VotingGroups implements AutoCloseable {
         replicas.start();
         healing.start(accepted);
         cluster.greetWith(age);
+    }
+
+    /** Judges the store of another node. */
+    public Finding inspect(String node) {
+        return age.inspect(List.of(node));
     }
 
     public AgeVerdict age() {

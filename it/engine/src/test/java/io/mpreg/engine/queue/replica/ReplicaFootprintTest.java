@@ -12,6 +12,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.engine.cluster.SimulatedNetwork;
+import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.node.ConfigKeys;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.node.SimulatedNodes;
@@ -39,6 +40,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The classes, the heap and the files that replication takes. */
 @Tag("slow")
@@ -112,6 +115,28 @@ class ReplicaFootprintTest {
             cluster.accept(3);
             assertThat(asked).contains("io.microraft.RaftNode");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSendCostsOneForceOnEachDiskAtAnyRate(boolean pair) {
+        try (ReplicaSteps lab = new ReplicaSteps(1, Map.of("mpreg.queue.replicas", "3"))) {
+            var unused = pair ? lab.formPair() : lab.start("a", "b", "c");
+            lab.queues("a").create(QueueSpec.named(QUEUE));
+            lab.lead("a");
+            for (int pause : List.of(1_000, 100, 10)) {
+                long before = forces(lab);
+                for (int i = 0; i < 8; i++) {
+                    lab.await(lab.queues("a").sendAsync(QUEUE, QueueMessage.of(i)));
+                    lab.pass(pause);
+                }
+                assertThat(forces(lab) - before).isEqualTo(8L * lab.running().size());
+            }
+        }
+    }
+
+    private static long forces(ReplicaSteps lab) {
+        return lab.disks().replicas.values().stream().mapToLong(HeapDisk::flushes).sum();
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -87,6 +88,15 @@ class RestoredMajorityTest {
         lab.awaitHealth();
     }
 
+    private void assertEveryGroupIsInUse() {
+        lab.until(
+                "the end of the imports",
+                30,
+                () ->
+                        lab.replicas().groups().stream()
+                                .noneMatch(group -> group.queues().isEmpty()));
+    }
+
     private void assertEveryReplicaHasAllOnce() {
         for (String id : lab.group().nodes()) {
             lab.lead(id);
@@ -109,7 +119,7 @@ class RestoredMajorityTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "in the log,                      false, 0, 10, 0,     20, 0",
-        "one message,                     false, 0, 1,  1000,  0,  0",
+        "one message,                     false, 0, 1,  3000,  0,  0",
         "in a term that is won again,     false, 1, 10, 0,     20, 0",
         "after four changes of leader,    false, 4, 10, 0,     20, 0",
         "in a snapshot within the log,    false, 0, 10, 31000, 20, 0",
@@ -127,6 +137,11 @@ class RestoredMajorityTest {
             int later,
             int absence) {
         stream = retains;
+        restoreAndImport(elections, lacking, rest, later, absence);
+        assertEveryGroupIsInUse();
+    }
+
+    private void restoreAndImport(int elections, int lacking, int rest, int later, int absence) {
         create();
         copy("b", "c");
         for (int i = 0; i < elections; i++) {
@@ -139,6 +154,101 @@ class RestoredMajorityTest {
         lab.pass(absence);
         bringBack("a");
         assertEveryReplicaHasAllOnce();
+    }
+
+    /* The stamps of the stores advance, but not the log of the queue's group. */
+    private void workElsewhere(String id, int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            lab.await(lab.queues(id).sendAsync("elsewhere", QueueMessage.of(i)));
+            lab.pass(1_000);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"at once", "after a restart", "after its replacement"})
+    void theLastCommitBeforeAPowerCutIsImported(String returns) {
+        create();
+        workElsewhere("a", 1);
+        assertThat(lab.group().queues()).containsExactly(QUEUE);
+        copy("b", "c");
+        workElsewhere("a", 3);
+        send("a", 1);
+        startCopies();
+        if (returns.equals("after a restart")) {
+            workElsewhere("b", 10);
+            cutAllPower();
+            lab.start("b", "c").leader();
+        } else if (returns.equals("after its replacement")) {
+            lab.start("d").pass(5_000);
+            lab.replicas().replace("a");
+            lab.awaitHealth();
+        }
+        bringBack("a");
+        assertEveryReplicaHasAllOnce();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void afterMoreElectionsThanALogRemembersOnlyARestoreCausesAnImport(boolean restored) {
+        create();
+        copy("b", "c");
+        send("a", 10);
+        lab.pass(3_000);
+        if (!restored) {
+            copies.clear();
+        }
+        startCopies();
+        for (int i = 0; i < 72; i++) {
+            Optional<String> next = Optional.of(lab.leader().equals("b") ? "c" : "b");
+            lab.replicas().place(QUEUE, lab.group().nodes(), next);
+            lab.until("the next leader", 30, () -> lab.group().leader().equals(next));
+            lab.pass(1_100);
+            send("b", 1);
+        }
+        lab.pass(45_000);
+        bringBack("a");
+        assertEveryReplicaHasAllOnce();
+        assertThat(lab.log.warnings.stream().anyMatch(line -> line.contains("contradicts")))
+                .isEqualTo(restored);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 45000", "1, 0"})
+    void aLeaderOfTheLastReleaseIsJudgedByItsStamp(int elections, int absence) {
+        lab.network().installRelease(ReleaseLevel.PREVIOUS, "b", "c");
+        create();
+        copy("b", "c");
+        if (elections > 0) {
+            cutAllPower();
+            lab.start("a", "b", "c").awaitHealth();
+        }
+        send("a", 10);
+        workElsewhere("a", 20);
+        startCopies();
+        send("b", 20);
+        lab.pass(absence);
+        bringBack("a");
+        assertEveryReplicaHasAllOnce();
+    }
+
+    @Test
+    void aNodeWithoutAVoteBringsACounterThatBothSidesHaveChanged() {
+        create();
+        lab.start("d").application("a").counters().increment("both");
+        copy("b", "c");
+        for (int i = 0; i < 30; i++) {
+            lab.application("a").counters().increment("both");
+        }
+        lab.pass(3_000);
+        startCopies();
+        for (int i = 0; i < 60; i++) {
+            lab.application("b").counters().increment("after");
+        }
+        lab.application("b").counters().increment("both");
+        cutAllPower();
+        lab.start("b", "c").leader();
+        lab.start("d").pass(15_000);
+        assertThat(lab.application("b").counters().increment("both")).isEqualTo(32);
     }
 
     @Test
@@ -219,7 +329,11 @@ class RestoredMajorityTest {
     @CsvSource({"0, 0, 20", "4, 0, 20", "0, 31000, 1"})
     void aLeaderOfTheLastReleaseIsJudgedByItsRequests(int elections, int rest, int later) {
         lab.network().installRelease(ReleaseLevel.PREVIOUS, "b", "c");
-        messagesThatOnlyTheIntactNodeHasAreImported("", false, elections, 10, rest, later, 0);
+        restoreAndImport(elections, 10, rest, later, 0);
+        lab.network().installRelease(ReleaseLevel.CURRENT, "b", "c");
+        lab.cutPower("b", "c");
+        lab.start("b", "c");
+        assertEveryGroupIsInUse();
     }
 
     @ParameterizedTest
@@ -276,6 +390,7 @@ class RestoredMajorityTest {
         bringBack("a");
         ship("b", calls, ids);
         assertThat(calls).containsExactly(ids);
+        assertEveryGroupIsInUse();
         for (String id : ids) {
             assertThat(lab.blocking(() -> lab.application("c").rpc().result(id))).isPresent();
         }
@@ -311,6 +426,7 @@ class RestoredMajorityTest {
         lab.pass(5_000);
         intact.run();
         bringBack("a");
+        assertEveryGroupIsInUse();
         lab.awaitPair();
         lab.cutPower("a");
         send("b", 1);

@@ -121,7 +121,7 @@ public final class LogRecovery {
                 .forEach(entry -> entry(log, entry));
         attachments(log);
         log.committed = Math.min(Math.max(log.committed, log.snapshotIndex), log.lastIndex());
-        log.storedCommitted = log.committed;
+
         return log;
     }
 

@@ -72,8 +72,6 @@ public final class ReplicaLog implements AttachmentSource {
     /** The commit index, which each entry and vote carries in its header. */
     volatile long committed;
 
-    long storedCommitted;
-
     /** The index of the last entry of a secession, which the identity carries in its header. */
     long secessionEnd;
 
@@ -142,13 +140,6 @@ public final class ReplicaLog implements AttachmentSource {
         }
     }
 
-    /** Forces the commit index to the disk, unless it is there or the disk is full. */
-    public void storeCommitted() {
-        if (committed > storedCommitted && !isFull()) {
-            saveVote(vote);
-        }
-    }
-
     public long lastIndex() {
         return entries.isEmpty() ? snapshotIndex : Math.max(snapshotIndex, entries.getLast().index);
     }
@@ -213,7 +204,7 @@ public final class ReplicaLog implements AttachmentSource {
                         0,
                         BinaryWriter.record(out -> out.list(next.candidate, ReplicaId::write)));
         vote = next;
-        storedCommitted = committed;
+
         if (before != 0) {
             discard(before);
         }

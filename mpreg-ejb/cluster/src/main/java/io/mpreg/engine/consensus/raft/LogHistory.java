@@ -19,6 +19,9 @@ import java.util.function.BiPredicate;
  * replica compares its history with a leader's before it lets that leader change anything. Neither
  * a lag nor an uncommitted tail is a contradiction.
  *
+ * <p>After a start, a replica cannot tell its last commits from such a tail, and a leader's history
+ * may be too short to compare. The {@link StoreAge} of the other nodes settles these doubts.
+ *
  * <p><b>Threads.</b> Changed by the replica's thread; any thread may compare.
  */
 final class LogHistory {
@@ -31,6 +34,10 @@ final class LogHistory {
     /** The spans in order. The last one is open, and ends with the log. */
     private volatile List<TermSpan> spans = List.of();
 
+    /** The log as the replica has started with it; empty once it has caught up. */
+    private volatile List<TermSpan> unsettled = List.of();
+
+    private boolean loaded;
     private volatile boolean diverged;
 
     LogHistory(ReplicaLog log) {
@@ -54,6 +61,10 @@ final class LogHistory {
             all = with(all, entry);
         }
         spans = opened(all);
+        if (!loaded) {
+            loaded = true;
+            unsettled = upTo(log.lastIndex());
+        }
     }
 
     void appended(EntryHandle entry) {
@@ -111,6 +122,31 @@ final class LogHistory {
         return anyPair(spans, other, TermSpan::isRivalOf)
                 || anyPair(
                         upTo(log.committed()), TermSpan.upTo(binding, other), TermSpan::excludes);
+    }
+
+    /**
+     * Returns whether another log may lack an entry with which this replica has started.
+     *
+     * @param replaces true if it would replace this log without a comparison of their entries
+     */
+    boolean doubts(List<TermSpan> other, long binding, boolean replaces) {
+        List<TermSpan> mine = unsettled;
+        if (mine.isEmpty()) {
+            return false;
+        }
+        TermSpan last = mine.get(mine.size() - 1);
+        return anyPair(mine, TermSpan.upTo(binding, other), TermSpan::excludes)
+                || (replaces && other.stream().allMatch(span -> span.term() > last.term()));
+    }
+
+    /** Returns whether the replica has started with an entry of a term, or of a later one. */
+    boolean hadReached(int term) {
+        return unsettled.stream().anyMatch(span -> span.term() >= term);
+    }
+
+    /** Ends all doubts, because the replica has caught up. */
+    void settle() {
+        unsettled = List.of();
     }
 
     private static boolean anyPair(

@@ -4,6 +4,7 @@ import io.microraft.model.log.BaseLogEntry;
 import io.mpreg.api.spi.Backoff;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.microraft.LibraryNode;
+import io.mpreg.engine.consensus.raft.StoreAge.Finding;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.GroupStatus;
@@ -170,9 +171,15 @@ public final class RaftReplica {
         return now == null ? ReplicaCondition.STARTING : now.condition();
     }
 
-    /** Returns whether the log that another replica announces contradicts this one. */
-    public boolean contradicts(GroupStatus other) {
-        return history.contradicts(other.history(), Long.MAX_VALUE);
+    /** Compares the log that another replica announces with this one. */
+    public Finding inspect(GroupStatus other) {
+        if (hasDiverged() || history.contradicts(other.history(), Long.MAX_VALUE)) {
+            return Finding.RESTORED;
+        }
+        boolean replaces = !other.members().contains(identity().self());
+        return history.doubts(other.history(), Long.MAX_VALUE, replaces)
+                ? host.age().inspect(other.nodes())
+                : Finding.INTACT;
     }
 
     /** Takes the replica out of its group, because the cluster goes on with another log. */

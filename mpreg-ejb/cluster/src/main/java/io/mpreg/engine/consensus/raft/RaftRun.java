@@ -5,12 +5,14 @@ import io.microraft.RaftNode;
 import io.microraft.RaftNodeStatus;
 import io.microraft.RaftRole;
 import io.microraft.executor.RaftNodeExecutor;
+import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.report.RaftGroupMembers;
 import io.microraft.statemachine.StateMachine;
 import io.mpreg.engine.consensus.log.EntryHandle;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.microraft.LibraryNode;
+import io.mpreg.engine.consensus.raft.StoreAge.Finding;
 import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.GroupStatus;
@@ -169,23 +171,34 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     void receive(RaftFrame frame) {
         step(
                 () -> {
-                    if (history.hasDiverged() || contradicts(frame)) {
+                    Finding finding = inspect(frame);
+                    if (history.hasDiverged() || finding == Finding.RESTORED) {
                         history.diverge();
-                    } else if (guard.admits(frame)) {
+                    } else if (finding == Finding.INTACT && guard.admits(frame)) {
                         deliver(frame);
                     }
                 });
     }
 
-    /* A deposed leader may lack committed entries, so only its own committed ones count. */
-    private boolean contradicts(RaftFrame frame) {
-        return RaftFrame.isFromLeader(frame.message())
-                && !(frame.history().isEmpty() && guard.hasCaughtUp())
-                && history.contradicts(
-                        frame.knownHistory(),
-                        frame.message().getTerm() < node.term()
-                                ? frame.commitIndex()
-                                : Long.MAX_VALUE);
+    private Finding inspect(RaftFrame frame) {
+        RaftMessage message = frame.message();
+        if (!RaftFrame.isFromLeader(message)
+                || (frame.history().isEmpty() && guard.hasCaughtUp())) {
+            return Finding.INTACT;
+        }
+        List<TermSpan> theirs = frame.knownHistory();
+        // A deposed leader may lack committed entries, so only its own committed ones count.
+        long binding = message.getTerm() < node.term() ? frame.commitIndex() : Long.MAX_VALUE;
+        if (history.contradicts(theirs, binding)) {
+            return Finding.RESTORED;
+        }
+        if (history.doubts(theirs, binding, message instanceof InstallSnapshotRequest)) {
+            return host.age().inspect(RaftMember.nodes(node.remoteMembers()));
+        }
+        // Without the numbers of the elections, only the stamp shows that a term was won again.
+        return !host.sharesHistory() && history.hadReached(message.getTerm())
+                ? host.age().inspect(List.of(RaftMember.nodeOf(message.getSender())))
+                : Finding.INTACT;
     }
 
     private void deliver(RaftFrame frame) {
@@ -252,7 +265,6 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
      * is then unknown.
      */
     private void step(Runnable task) {
-
         if (stopped) {
             return;
         }
@@ -294,11 +306,14 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         }
         long lastIndex = node.lastIndex();
         if (lastIndex == lastIndexAtTick) {
-            log.storeCommitted();
+
             log.trimCache(0);
             links.trim();
         }
         lastIndexAtTick = lastIndex;
+        if (guard.hasCaughtUp()) {
+            history.settle();
+        }
         book(log.heapBytes());
         vote.review(node);
         condition =

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -31,11 +32,15 @@ import org.jspecify.annotations.Nullable;
  * than the one it has started with, the store is outdated. Its count then stands still until its
  * replicas have caught up, so that a restart does not hide this.
  *
+ * <p>A returning node judges the others in the same way. They may have counted past its memory by
+ * then, so each shows the stamps that its last runs have started with.
+ *
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class StoreAge implements AgeVerdict, Greetings {
     private static final Logger LOG = System.getLogger(StoreAge.class.getName());
     private static final int REMEMBERED = 64;
+    private static final int STARTS = 8;
 
     /** A part of the checksum, so that a stamp of another format counts as torn. */
     private static final int FORMAT = 2;
@@ -54,10 +59,47 @@ public final class StoreAge implements AgeVerdict, Greetings {
      */
     private record Stamp(long store, long run, long count, long companion) {
         static final Stamp NONE = new Stamp(0, 0, 0, 0);
+
+        void write(BinaryWriter out) {
+            out.fixed(store).fixed(run).number(count).number(companion);
+        }
+
+        static Stamp read(BinaryReader in) {
+            return new Stamp(in.fixed(), in.fixed(), in.number(), in.number());
+        }
     }
 
-    /** A stamp in the catalog, for an incarnation of its node. */
-    private record Entry(long incarnation, Stamp stamp) {}
+    /**
+     * A stamp in the catalog, for an incarnation of its node.
+     *
+     * @param starts the stamps at the node's last starts, in order; only in its own entry, since
+     *     0.5.0
+     */
+    private record Entry(long incarnation, Stamp stamp, List<Stamp> starts) {
+
+        /** Returns whether the store has never had a stamp that an earlier run has announced. */
+        boolean lacks(Stamp known) {
+            if (known.count == 0 || known.store != stamp.store || known.run == incarnation) {
+                return false;
+            }
+            List<Stamp> ends = Stream.concat(starts.stream(), Stream.of(stamp)).toList();
+            return ends.get(0).count < known.count
+                    && ends.stream()
+                            .filter(end -> end.count >= known.count)
+                            .limit(1)
+                            .noneMatch(end -> end.run == known.run);
+        }
+    }
+
+    /** The finding on the stores of other nodes. */
+    public enum Finding {
+        /** None is known to have lost anything. */
+        INTACT,
+        /** The stamp of a member is still on its way. */
+        PENDING,
+        /** One has gone back behind the state in which this node knew it. */
+        RESTORED
+    }
 
     private final Cluster cluster;
     private final ReplicaDisk disk;
@@ -71,6 +113,7 @@ public final class StoreAge implements AgeVerdict, Greetings {
     // Guarded by this.
     private final Map<String, Stamp> others = RecentMap.lastAdded(REMEMBERED);
     private final Set<Member> greeted = new HashSet<>();
+    private final Set<String> restored = new HashSet<>();
     private Stamp own = Stamp.NONE;
     private boolean unstored;
     private long writes;
@@ -80,6 +123,7 @@ public final class StoreAge implements AgeVerdict, Greetings {
      */
     private volatile long complete;
 
+    private volatile List<Stamp> starts = List.of();
     private volatile long reported;
     private volatile long knownSequence;
     private volatile boolean wasOutdated;
@@ -143,6 +187,19 @@ public final class StoreAge implements AgeVerdict, Greetings {
         return wasOutdated;
     }
 
+    /** Judges the stores of some nodes by the stamps that they have come with. */
+    public synchronized Finding inspect(List<String> nodes) {
+        if (nodes.stream().anyMatch(restored::contains)) {
+            return Finding.RESTORED;
+        }
+        return nodes.stream()
+                        .flatMap(node -> cluster.member(node).stream())
+                        .allMatch(
+                                member -> member.equals(cluster.self()) || greeted.contains(member))
+                ? Finding.INTACT
+                : Finding.PENDING;
+    }
+
     /** Returns whether a node has told what it remembers of this store. */
     boolean isJudgedBy(String node) {
         Member member = cluster.member(node).orElse(null);
@@ -159,7 +216,10 @@ public final class StoreAge implements AgeVerdict, Greetings {
     @Override
     public synchronized byte[] greet(Member caller) {
         return ENTRY.write(
-                new Entry(caller.incarnation(), others.getOrDefault(caller.node(), Stamp.NONE)));
+                new Entry(
+                        caller.incarnation(),
+                        others.getOrDefault(caller.node(), Stamp.NONE),
+                        List.of()));
     }
 
     @Override
@@ -176,7 +236,7 @@ public final class StoreAge implements AgeVerdict, Greetings {
                     greeted.remove(member);
                 }
             } else {
-                remember(member, ENTRY.read(value).stamp)
+                remember(member, ENTRY.read(value))
                         .ifPresent(
                                 last ->
                                         cluster.workers()
@@ -198,8 +258,12 @@ public final class StoreAge implements AgeVerdict, Greetings {
     }
 
     /** Notes a member's stamp, and returns its last one if it has just come. */
-    private synchronized Optional<Stamp> remember(Member member, Stamp stamp) {
+    private synchronized Optional<Stamp> remember(Member member, Entry entry) {
+        Stamp stamp = entry.stamp;
         Stamp last = others.getOrDefault(member.node(), Stamp.NONE);
+        if (!greeted.contains(member) && entry.lacks(last)) {
+            restored.add(member.node());
+        }
         if (stamp.count > (stamp.store == last.store ? last.count : 0)) {
             others.put(member.node(), stamp);
             unstored = true;
@@ -292,24 +356,29 @@ public final class StoreAge implements AgeVerdict, Greetings {
     }
 
     private void announce(String key, Member subject, Stamp stamp) {
-        cluster.catalog().put(kind, key, ENTRY.write(new Entry(subject.incarnation(), stamp)));
+        cluster.catalog()
+                .put(
+                        kind,
+                        key,
+                        ENTRY.write(
+                                new Entry(
+                                        subject.incarnation(),
+                                        stamp,
+                                        key.equals(OWN) ? starts : List.of())));
     }
 
-    /* The length, the CRC32C, and the stamps by node. */
+    /* The length, the CRC32C, the stamps by node, and the starts. */
     private byte[] encode() {
         Map<String, Stamp> all = new TreeMap<>(others);
         all.put(OWN, own);
         byte[] body =
                 BinaryWriter.record(
-                        out ->
-                                out.list(
-                                        List.copyOf(all.entrySet()),
-                                        (one, to) ->
-                                                to.text(one.getKey())
-                                                        .fixed(one.getValue().store)
-                                                        .fixed(one.getValue().run)
-                                                        .number(one.getValue().count)
-                                                        .number(one.getValue().companion)));
+                        out -> {
+                            out.list(
+                                    List.copyOf(all.entrySet()),
+                                    (one, to) -> one.getValue().write(to.text(one.getKey())));
+                            out.list(starts, Stamp::write);
+                        });
         return ByteBuffer.allocate(2 * Integer.BYTES + body.length)
                 .putInt(body.length)
                 .putInt(checksum(body, 0, body.length))
@@ -326,23 +395,17 @@ public final class StoreAge implements AgeVerdict, Greetings {
         if (length > 0
                 && length <= bytes.length - start
                 && head.getInt() == checksum(bytes, start, length)) {
-            for (var one :
-                    BinaryReader.record(bytes, start, length)
-                            .list(
-                                    in ->
-                                            Map.entry(
-                                                    in.text(),
-                                                    new Stamp(
-                                                            in.fixed(),
-                                                            in.fixed(),
-                                                            in.number(),
-                                                            in.number())))) {
+            BinaryReader body = BinaryReader.record(bytes, start, length);
+            for (var one : body.list(in -> Map.entry(in.text(), Stamp.read(in)))) {
                 if (one.getKey().equals(OWN)) {
                     own = one.getValue();
                 } else {
                     others.put(one.getKey(), one.getValue());
                 }
             }
+            List<Stamp> earlier = body.hasMoreFields() ? body.list(Stamp::read) : List.of();
+            List<Stamp> all = Stream.concat(earlier.stream(), Stream.of(own)).distinct().toList();
+            starts = all.subList(Math.max(0, all.size() - STARTS), all.size());
         }
         complete = own.count;
         return own;

@@ -2,6 +2,7 @@ package io.mpreg.engine.registry.member;
 
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.consensus.raft.StoreAge.Finding;
 import io.mpreg.engine.registry.state.Delta;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.RegistryQuestions;
@@ -62,6 +63,7 @@ final class LeaderFollower {
     private @Nullable Renewal asking;
     private long resumeAt = Long.MIN_VALUE;
     private long ledAt;
+    private boolean hasFollowed;
 
     LeaderFollower(RegistryContext context, Founding founding) {
         this.context = context;
@@ -211,8 +213,16 @@ final class LeaderFollower {
         asking = null;
 
         Optional<Lineage> mine = context.lineage();
+        // A voter has its log to compare. The content alone may hide what a restore has undone.
+        Finding finding =
+                !hasFollowed
+                                && mine.equals(Optional.of(from.lineage))
+                                && !context.groups.hosted().contains(from.lineage.group())
+                        ? context.groups.inspect(from.member.node())
+                        : Finding.INTACT;
         if (delta == null
                 || founding.isBusy()
+                || finding == Finding.PENDING
                 || !delta.whole().or(() -> mine).equals(Optional.of(from.lineage))
                 || renewal.incarnation() != mine.map(Lineage::incarnation).orElse(0L)
                 || renewal.index() != context.copy.agreed().index()) {
@@ -223,6 +233,12 @@ final class LeaderFollower {
                 && context.copy.agreed().contradicts(delta)) {
             synced = false;
             founding.recoverFromOlder();
+        } else if (finding == Finding.RESTORED) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "the leader of the registry has started from an old copy while this node was away, so this node imports its definitions");
+            context.copy.detach();
+            context.wake();
         } else if (mine.filter(from.lineage::supersedes).isPresent()) {
             changedAt = context.now();
             founding.yieldTo(delta);
@@ -243,6 +259,7 @@ final class LeaderFollower {
             context.copy.follow(delta);
             leaseEnd = askedAt + renewal.leaseMs();
             synced = true;
+            hasFollowed = true;
         }
     }
 }

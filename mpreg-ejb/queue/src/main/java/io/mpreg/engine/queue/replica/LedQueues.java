@@ -32,7 +32,8 @@ final class LedQueues {
     // Used on the serial executor.
     private final Map<String, CompletableFuture<Boolean>> creations = new HashMap<>();
     private int highestNumber;
-    private boolean attached;
+
+    private volatile boolean attached;
 
     LedQueues(QueueContext shared, ReplicatedStore store, int highestNumber, Executor serial) {
         this.context = new QueueContext(shared, store);
@@ -51,6 +52,13 @@ final class LedQueues {
 
     Collection<LiveQueue> all() {
         return queues.values();
+    }
+
+    /** Returns whether the group is known to have no queue. */
+    boolean isEmpty() {
+        // The map is also empty before the queues are attached, and after they are detached.
+        boolean filled = attached;
+        return filled && queues.isEmpty() && attached;
     }
 
     /** Builds the queues from the store, as after a restart. */

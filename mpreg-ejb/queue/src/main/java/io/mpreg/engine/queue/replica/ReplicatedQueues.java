@@ -107,6 +107,7 @@ public final class ReplicatedQueues implements QueueReplication {
         definitions.registry().onCurrent(newcomer::review);
         Duration second = Duration.ofSeconds(1);
         cluster.workers().repeat(second, newcomer::review);
+        cluster.workers().repeat(second, () -> groups.dissolveImported(this::isLedAndEmpty));
 
         cluster.workers().repeat(second, new OrphanedGroups(this, cluster)::tick);
         cluster.workers()
@@ -258,6 +259,14 @@ public final class ReplicatedQueues implements QueueReplication {
                             + "' cannot get a fixed number of replicas while this node confirms on one disk; start the other node",
                     Map.of("queue", name, "field", "replicas"));
         }
+    }
+
+    private boolean isLedAndEmpty(String group) {
+        LedQueues queues = led.get(group);
+        return queues != null
+                && queues.isEmpty()
+                && cluster.standing().isCurrent()
+                && queuesOf(group).isEmpty();
     }
 
     List<String> queuesOf(String group) {
