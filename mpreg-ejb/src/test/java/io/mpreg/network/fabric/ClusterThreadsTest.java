@@ -43,6 +43,7 @@ class ClusterThreadsTest {
     private final List<LocalNode> nodes = new ArrayList<>();
     private final List<Executor> pools = new ArrayList<>();
     private final Semaphore occupied = new Semaphore(0);
+    private FabricNodes.Node second;
 
     @BeforeEach
     void start(@TempDir Path data) throws IOException {
@@ -59,7 +60,7 @@ class ClusterThreadsTest {
                 };
         String least = "mpreg.node.threads=" + WORKERS;
         String most = "mpreg.node.max-threads=" + WORKERS;
-        fabrics.start("b", least, most, fabrics.start("a", least, most).asSeed());
+        second = fabrics.start("b", least, most, fabrics.start("a", least, most).asSeed());
         for (int i = 0; i < 2; i++) {
             client(i).rpc().register(FunctionSpec.named("on" + i), call -> 1);
         }
@@ -86,6 +87,15 @@ class ClusterThreadsTest {
                 .map(task -> CompletableFuture.runAsync(task, work -> new Thread(work).start()))
                 .toList()
                 .forEach(CompletableFuture::join);
+    }
+
+    @Test
+    void theWaitsOfAStopEndAlthoughTheFabricHasClosedFirst() {
+        second.fabric.close();
+        try (var cluster = nodes.get(1).cluster().orElseThrow()) {
+            assertThat(cluster.workers().pause(Duration.ZERO))
+                    .succeedsWithin(Duration.ofSeconds(60));
+        }
     }
 
     @Test

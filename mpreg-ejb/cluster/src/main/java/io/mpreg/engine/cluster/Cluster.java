@@ -91,7 +91,7 @@ public final class Cluster implements AutoCloseable {
         self = group.self();
         members = List.of(self);
         timers = platform.timers();
-        workers = new Scheduler(group.workers(), platform, closed::get);
+        workers = new Scheduler(group.workers(), platform, () -> closed.get() || group.isClosed());
         clock = new HybridClock(platform.clock());
         links =
                 new MemberLinks(

@@ -95,6 +95,11 @@ public final class ChannelGroup implements Group {
     }
 
     @Override
+    public boolean isClosed() {
+        return closed;
+    }
+
+    @Override
     public void greetWith(Greetings greetings) {
         context.greetings().set(greetings);
     }

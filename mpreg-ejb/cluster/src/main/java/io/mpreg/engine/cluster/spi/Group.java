@@ -61,6 +61,11 @@ public interface Group extends AutoCloseable {
         }
     }
 
+    /** Returns whether the group has been closed, so that its workers may refuse tasks for good. */
+    default boolean isClosed() {
+        return false;
+    }
+
     /** Sets the greetings, before the start. */
     default void greetWith(Greetings greetings) {}
 
