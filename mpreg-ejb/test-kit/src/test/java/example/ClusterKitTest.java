@@ -272,6 +272,21 @@ class ClusterKitTest {
     }
 
     @Test
+    void theAnnotationFixesTheReplicasOfAQueueThatAutoHasMade() {
+        try (TestCluster cluster = TestCluster.start(3, Map.of("mpreg.queue.replicas", "auto"))) {
+            cluster.client().queues().create(QueueSpec.named("jobs"));
+            cluster.node("c").restartWith(NextDesk.class);
+            cluster.node("c").stop();
+            cluster.skip(Duration.ofMinutes(11));
+            cluster.advance(FAILOVER);
+            cluster.node("b").stop();
+            cluster.advance(FAILOVER);
+            assertThatThrownBy(() -> cluster.node("a").client().queues().send("jobs", "one"))
+                    .isInstanceOf(MpregUnavailableException.class);
+        }
+    }
+
+    @Test
     void mistakesAreNamed() {
         assertThatThrownBy(() -> TestCluster.start(8, Map.of())).hasMessageContaining("1 to 7");
         for (String key : List.of("mpreg.node.id", "mpreg.cluster.failure-timeout")) {

@@ -266,7 +266,14 @@ class PairLifeCycleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"in the key", "at the creation", "later", "perhaps, under 0.4.0"})
+    @ValueSource(
+            strings = {
+                "in the key",
+                "at the creation",
+                "later",
+                "by a second creation",
+                "perhaps, under 0.4.0"
+            })
     void aNumberOfReplicasStillNeedsItsMajority(String asked) {
         boolean old = asked.endsWith("0.4.0");
         lab.network().installRelease(old ? ReleaseLevel.V0_4 : ReleaseLevel.V0_5, "c");
@@ -274,6 +281,8 @@ class PairLifeCycleTest {
         if (asked.equals("at the creation")) {
             lab.at("a").delete(QUEUE);
             lab.at("a").create(numbered(QUEUE));
+        } else if (asked.equals("by a second creation")) {
+            assertThat(lab.at("a").create(numbered(QUEUE))).isFalse();
         } else if (asked.equals("later")) {
             lab.at("a").configure(numbered(QUEUE));
         }

@@ -238,6 +238,11 @@ final class DeclaredQueues {
                     spec.name(),
                     differences);
         }
+        if (has.replicas() > 1 && spec.replicas().orElse(0) == has.replicas()) {
+            // A send may have made the queue under 'auto'. This tells the node that the number is
+            // fixed.
+            queues.create(spec);
+        }
     }
 
     /**

@@ -61,17 +61,23 @@ public final class QueueCreation {
                         .withOwnRetries(QueueArguments.ownRetries(spec, false)),
                 by,
                 // The node itself only passes on the number of its configuration.
-                by != null && spec.replicas().isPresent());
+                by != null
+                        && spec.replicas().isPresent()
+                        && !QueueKind.of(spec.name()).isReserved());
     }
 
     /** Creates a queue with a definition that has no number and no id yet. */
     public boolean create(StoredQueue fresh, @Nullable Permissions by) {
-        return create(fresh, by, true);
+        return create(fresh, by, fresh.subscription().isEmpty());
     }
 
     private boolean create(StoredQueue fresh, @Nullable Permissions by, boolean numbered) {
         String name = fresh.name();
-        if (awaitKnown(name).isPresent()) {
+        KnownQueue known = awaitKnown(name).orElse(null);
+        if (known != null) {
+            if (numbered && fresh.settings().replicas() > 1 && known.definition().auto()) {
+                context.await(definitions.maintain(known, present -> present.withAuto(false)));
+            }
             awaitBarrier();
             return false;
         }
@@ -181,10 +187,7 @@ public final class QueueCreation {
     private QueueDefinition define(StoredQueue fresh, @Nullable Permissions by, boolean numbered) {
         String name = fresh.name();
         QueueSettings settings = fresh.settings();
-        boolean auto =
-                settings.replicas() > 1
-                        && context.marksAuto(name)
-                        && (!numbered || QueueKind.of(name).isReserved());
+        boolean auto = settings.replicas() > 1 && !numbered && context.marksAuto(name);
         QueueHome home;
         if (settings.replicas() > 1) {
             if (!auto) {
