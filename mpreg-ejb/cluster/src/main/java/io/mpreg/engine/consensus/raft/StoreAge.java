@@ -5,6 +5,7 @@ import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.Greetings;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.spi.AgeVerdict;
+import io.mpreg.engine.consensus.spi.Finding;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.wire.bin.BinaryReader;
@@ -89,16 +90,6 @@ public final class StoreAge implements AgeVerdict, Greetings {
                             .limit(1)
                             .noneMatch(end -> end.run == known.run);
         }
-    }
-
-    /** The finding on the stores of other nodes. */
-    public enum Finding {
-        /** None is known to have lost anything. */
-        INTACT,
-        /** The stamp of a member is still on its way. */
-        PENDING,
-        /** One has gone back behind the state in which this node knew it. */
-        RESTORED
     }
 
     private final Cluster cluster;

@@ -2,7 +2,7 @@ package io.mpreg.engine.registry.member;
 
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
-import io.mpreg.engine.consensus.raft.StoreAge.Finding;
+import io.mpreg.engine.consensus.spi.Finding;
 import io.mpreg.engine.registry.state.Delta;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.RegistryQuestions;
