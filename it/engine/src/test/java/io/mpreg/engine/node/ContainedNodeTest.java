@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.cluster.spi.VoteStatus.Condition;
@@ -161,6 +162,52 @@ class ContainedNodeTest {
         lab.node(recovering).repair().orElseThrow().recover();
 
         expectFailoverTo("b", messages);
+    }
+
+    @Test
+    void aRecoveryIsRefusedUntilTheDatabaseCanStopTheHolder() {
+        lab.database().away("b");
+        lab.network().cut("a", "b");
+        lab.pass(8_000);
+        ClusterRepair repair = lab.node("b").repair().orElseThrow();
+        assertThatThrownBy(repair::recover)
+                .isInstanceOf(MpregUnavailableException.class)
+                .hasMessageContaining("without mpreg.cluster.witness");
+        assertThat(repair.losses().registry()).isPresent();
+
+        lab.database().repair();
+        repair.recover();
+        lab.pass(1_500);
+
+        assertThat(condition("a", "a")).isEqualTo(Condition.NO_SEAT);
+    }
+
+    /* Without its partner, nothing tells the survivor that its folder is old. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCopyWhoseAgeTheDatabaseMissedErasesNothingThatThePartnerHas(boolean partnerRuns) {
+        letAServeAlone();
+        lab.database().away("a", "b");
+        lab.pass(1_000);
+        Runnable restore = lab.copyFolder("a");
+        send("a", 4);
+        lab.queues("a").create(QueueSpec.builder("later").build());
+        restart("b");
+        lab.cutPower("a", "b");
+        restore.run();
+        lab.database().repair();
+        if (partnerRuns) {
+            restart("b");
+        }
+        restart("a");
+        send("a", 8);
+        if (!partnerRuns) {
+            restart("b");
+        }
+        lab.pass(20_000);
+
+        expectFailoverTo("b", 15);
+        assertThat(lab.queues("b").info("later")).isPresent();
     }
 
     @Test

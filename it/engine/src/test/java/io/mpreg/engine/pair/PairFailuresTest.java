@@ -7,9 +7,6 @@ import io.mpreg.engine.cluster.spi.VoteStatus;
 import io.mpreg.engine.lock.LockLoad;
 import io.mpreg.engine.queue.replica.QueueLoad;
 import io.mpreg.engine.witness.SimulatedDatabase;
-import io.mpreg.engine.witness.VoteTable;
-import java.util.HashMap;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,27 +64,6 @@ class PairFailuresTest {
             run.cut();
 
             run.expectNoService();
-        }
-    }
-
-    /* The loser's claim has this effect if it runs late, after a restore. */
-    @Test
-    void aHolderThatHasHadNoRivalGoesOnAfterTheRowHasNamedAnother() {
-        try (PairRun run = new PairRun(1)) {
-            run.withLocksAndQueue().awaitWhole();
-            PairFailure.CUT.strike(run, "a", "b");
-            Map<String, VoteTable.Row> rows = new HashMap<>(run.database.backUp().rows());
-            rows.replaceAll(
-                    (id, row) -> id.contains("/seat/") ? new VoteTable.Row(row.turn(), 7) : row);
-            run.database.restore(new SimulatedDatabase.Backup(rows));
-            run.lab.pass(3_000);
-            assertThat(run.conditions()).contains(VoteStatus.Condition.OVERRULED);
-
-            run.network.heal();
-            run.lab.awaitPair();
-
-            run.expectService();
-            run.check((what, count) -> {});
         }
     }
 

@@ -49,6 +49,7 @@ public final class CastingVote implements Witness, AutoCloseable {
     private final DedicatedLoop writer;
     private final VoteContext context;
     private final VotePeers peers;
+    private final HistoryUpkeep history;
     private volatile long named = UNTOLD;
     private volatile boolean stopping;
     private volatile boolean running;
@@ -82,6 +83,7 @@ public final class CastingVote implements Witness, AutoCloseable {
                         writer,
                         new ConcurrentSkipListMap<>());
         peers = new VotePeers(cluster, clock);
+        history = new HistoryUpkeep(context, peers, loop::execute);
     }
 
     /** Reads the turn, after the registry has locked its folder and before the systems open. */
@@ -100,6 +102,7 @@ public final class CastingVote implements Witness, AutoCloseable {
     }
 
     private void step() {
+        history.step();
         StoredTurn stored = context.file().wanted();
         long seat = chooseSeat(stored);
         VoteDriver present = driver;
@@ -113,7 +116,8 @@ public final class CastingVote implements Witness, AutoCloseable {
         driver = present;
         peers.announce(
                 present == null
-                        ? VotePeers.Notice.idle(keyed ? Condition.NO_SEAT : Condition.NO_KEY)
+                        ? VotePeers.Notice.idle(
+                                keyed ? Condition.NO_SEAT : Condition.NO_KEY, stored.history())
                         : present.step());
     }
 
@@ -130,10 +134,8 @@ public final class CastingVote implements Witness, AutoCloseable {
         if (token == 0 && stored.turn() == 0 && cluster.standing().voters().isEmpty()) {
             return peers.seatOfOthers();
         }
-        boolean needed =
-                token == UNTOLD
-                        || stored.turn() == VoteState.REVOKED
-                        || context.seated(stored.seat()).findAny().isPresent();
+        boolean needed = token == UNTOLD || context.seated(stored.seat()).findAny().isPresent();
+
         return needed ? stored.seat() : 0;
     }
 
@@ -170,11 +172,24 @@ public final class CastingVote implements Witness, AutoCloseable {
     }
 
     @Override
+    public CompletableFuture<?> prepareRecovery() {
+        VoteDriver present = driver;
+        return keyed && present != null
+                ? history.revoke(present.seat)
+                : CompletableFuture.completedFuture(true);
+    }
+
+    @Override
     public void revokeSeat() {
         VoteDriver present = driver;
         if (present != null) {
             handle(present::revoke);
         }
+    }
+
+    @Override
+    public boolean isRevoked(long seat) {
+        return context.file().wanted().history().revoked().contains(seat);
     }
 
     @Override

@@ -50,17 +50,19 @@ final class SeatRows {
             }
         } else if (polling.isDue(turn > polledTurn ? 0 : POLL_MS)) {
             polledTurn = turn;
-            raise(turn);
+            raise(VoteState.rowOf(turn));
         }
     }
 
-    void raise(long turn) {
+    void raise(long value) {
         long began = context.now();
         if (!failure().isEmpty()) {
             readAt = Errand.NEVER;
         }
         polling.send(
-                () -> context.table().raise(context.seatRow(atStart.seat()), turn, atStart.store()),
+                () ->
+                        context.table()
+                                .raise(context.seatRow(atStart.seat()), value, atStart.store()),
                 row -> {
                     if (began - readAt > GAP_MS) {
                         steadySince = context.now();
@@ -96,7 +98,8 @@ final class SeatRows {
 
     /**
      * Returns whether the polls have had no gap for 3 s. The database may have been restored during
-     * a gap, and a holder needs that time to write its turn again.
+     * a gap, and a holder needs that time to write its turn again, as does a recovered node for its
+     * revocation.
      */
     boolean isSteady() {
         return isFresh() && readAt - steadySince >= STEADY_MS;

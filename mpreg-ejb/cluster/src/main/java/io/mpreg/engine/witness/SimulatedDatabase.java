@@ -108,7 +108,10 @@ public final class SimulatedDatabase {
 
     /** Returns the highest turn in the row of any seat. */
     public synchronized long turn() {
-        return highest.keySet().stream().mapToLong(id -> read(id).turn()).max().orElse(0);
+        return highest.keySet().stream()
+                .mapToLong(id -> VoteState.turnOf(read(id).turn()))
+                .max()
+                .orElse(0);
     }
 
     /** Returns the number of odd turns that nodes have won. */
@@ -133,9 +136,10 @@ public final class SimulatedDatabase {
         if (read(id).turn() < row.turn()) {
             rows.put(id, row);
         }
-        if (isSeat(id) && highest.getOrDefault(id, 0L) < row.turn()) {
-            highest.put(id, row.turn());
-            claims += row.turn() % 2;
+        long turn = VoteState.turnOf(row.turn());
+        if (isSeat(id) && highest.getOrDefault(id, 0L) < turn) {
+            highest.put(id, turn);
+            claims += turn % 2;
         }
     }
 

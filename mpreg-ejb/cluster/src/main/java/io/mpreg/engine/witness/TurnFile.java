@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
 
 /**
@@ -26,7 +27,7 @@ final class TurnFile {
     private static final int HEAD = 2 * Integer.BYTES;
 
     /** A file never grows, so that it can be written on a full disk. */
-    private static final int BYTES = 2048;
+    private static final int BYTES = 8192;
 
     private final ReplicaDisk disk;
     private final SplittableRandom random;
@@ -71,9 +72,16 @@ final class TurnFile {
         return forced;
     }
 
-    /** Replaces the wanted record, unless its store has been erased meanwhile. */
+    /**
+     * Replaces the wanted record but for its history, unless its store has been erased meanwhile.
+     */
     void want(StoredTurn next) {
-        wanted.updateAndGet(last -> last.store() == next.store() ? next : last);
+        wanted.updateAndGet(
+                last -> last.store() == next.store() ? next.with(last.history()) : last);
+    }
+
+    void note(UnaryOperator<SeatHistory> change) {
+        wanted.updateAndGet(last -> last.with(change.apply(last.history())));
     }
 
     synchronized StoredTurn force() {

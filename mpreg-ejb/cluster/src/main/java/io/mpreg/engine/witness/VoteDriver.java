@@ -57,6 +57,7 @@ final class VoteDriver {
     private long castAt = Errand.NEVER;
     private long neededAt;
     private long heldAt;
+    private boolean named;
     private boolean closed;
     private volatile boolean casting;
     private volatile boolean lost;
@@ -101,8 +102,8 @@ final class VoteDriver {
 
     void revoke() {
         state = state.revoked();
+        context.file().note(history -> history.revoking(seat));
         context.file().want(stored());
-        rows.raise(state.turn());
     }
 
     private void handle(Runnable answer) {
@@ -121,6 +122,12 @@ final class VoteDriver {
     VotePeers.Notice step() {
         List<Member> others = peers.at(seat);
         others.forEach(one -> meet(peers.of(one).greeting()));
+        if (context.file().wanted().history().revoked().contains(seat)) {
+            state = state.heard(VoteState.REVOKED);
+        }
+        if (state.phase() == Phase.CASTING && !casting) {
+            context.file().note(history -> history.with(seat, state.turn(), store));
+        }
         if (casting) {
             releaseOrAge();
         }
@@ -190,7 +197,7 @@ final class VoteDriver {
                     forced -> {
                         if (claims() && isForced()) {
                             claimedAt = context.now();
-                            rows.raise(state.turn() + 1);
+                            rows.raise(state.claim());
                         }
                     });
         }
@@ -205,9 +212,10 @@ final class VoteDriver {
     }
 
     private void read(VoteTable.Row row) {
+        long turn = VoteState.turnOf(row.turn());
         boolean mine = row.holder() == store;
-        boolean forgotten = mine && rows.hasForgotten(row.turn());
-        if (forgotten && state.seen() < row.turn()) {
+        boolean forgotten = mine && rows.hasForgotten(turn);
+        if (forgotten && state.seen() < turn) {
             // If the database was away and both nodes serve already, containment would only stop
             // them.
             boolean serving =
@@ -217,6 +225,12 @@ final class VoteDriver {
             LOG.log(
                     Logger.Level.WARNING,
                     "MPREG-1503: the data folder is an old copy, and lacks changes that this node has confirmed alone");
+        }
+        named = mine && row.turn() == VoteState.rowOf(state.turn());
+        // In this time a running partner also gets its say in the elections, in case its log is
+        // longer.
+        if (named && state.phase() == Phase.RESUMING && !rows.isSteady()) {
+            return;
         }
         // A turn that belongs to a later state of this folder counts as another node's.
         state = state.read(row.turn(), mine && !forgotten);
@@ -251,12 +265,14 @@ final class VoteDriver {
 
     /* Only a node with the latest turn can pass it on. */
     private void watchTurn(List<Member> others) {
-        long best =
-                others.stream()
-                        .mapToLong(one -> peers.of(one).greeting().state().turn())
-                        .reduce(state.turn(), Math::max);
-        if (others.isEmpty()
-                || (best >= Math.max(state.seen(), state.taken()) && best < VoteState.REVOKED)) {
+        long best = state.turn();
+        long known = Math.max(state.seen(), state.taken());
+        for (Member member : others) {
+            VoteState peer = peers.of(member).greeting().state();
+            best = Math.max(best, peer.turn());
+            known = Math.max(known, Math.max(peer.seen(), peer.taken()));
+        }
+        if (others.isEmpty() || (best >= known && best < VoteState.REVOKED)) {
             heldAt = context.now();
         }
         lost = context.now() - heldAt >= LOST_MS;
@@ -292,7 +308,8 @@ final class VoteDriver {
                 state.phase() == Phase.OVERRULED,
                 age,
                 receipt,
-                List.copyOf(seats));
+                List.copyOf(seats),
+                SeatHistory.NONE);
     }
 
     private StoredTurn forced() {
@@ -305,7 +322,13 @@ final class VoteDriver {
     }
 
     private VoteGreeting greeting() {
-        return new VoteGreeting(seat, store, state, casting && rows.isFresh(), receipt);
+        return new VoteGreeting(
+                seat,
+                store,
+                state,
+                casting && named && rows.isFresh(),
+                receipt,
+                context.file().wanted().history());
     }
 
     private VotePeers.Notice notice() {
@@ -327,7 +350,7 @@ final class VoteDriver {
         if (!failure.isEmpty()) {
             return notice(Condition.DATABASE_AWAY, failure);
         }
-        if (!state.mayClaim() || !isForced()) {
+        if (state.phase() != Phase.RESUMING && (!state.mayClaim() || !isForced())) {
             return proof.stranger()
                     .map(member -> notice(Condition.OTHER_DATABASE, member.node()))
                     .orElseGet(() -> notice(Condition.CATCHING_UP, offers.obstacle()));
@@ -338,7 +361,7 @@ final class VoteDriver {
                     Condition.CATCHING_UP,
                     "a replica group still has a former vote of the database");
         }
-        return rows.isSteady()
+        return state.mayClaim() && rows.isSteady()
                 ? notice(Condition.READY, "")
                 : notice(
                         Condition.CATCHING_UP,

@@ -8,10 +8,19 @@ import io.mpreg.engine.cluster.spi.BodyCodec;
  * @param confirmed whether it casts, and the row has just named it
  */
 record VoteGreeting(
-        long seat, long store, VoteState state, boolean confirmed, StoredTurn.Receipt receipt) {
+        long seat,
+        long store,
+        VoteState state,
+        boolean confirmed,
+        StoredTurn.Receipt receipt,
+        SeatHistory history) {
     static final BodyCodec<VoteGreeting> CODEC = BodyCodec.of(VoteGreeting.class);
-    static final VoteGreeting NONE =
-            new VoteGreeting(0, 0, VoteState.start(0, false), false, StoredTurn.Receipt.NONE);
+    static final VoteGreeting NONE = idle(SeatHistory.NONE);
+
+    static VoteGreeting idle(SeatHistory history) {
+        return new VoteGreeting(
+                0, 0, VoteState.start(0, false), false, StoredTurn.Receipt.NONE, history);
+    }
 
     /**
      * Returns whether this node has taken a later turn from a peer's store, and has missed none.
@@ -25,8 +34,11 @@ record VoteGreeting(
 
     /** Returns whether a peer may have confirmed changes alone that contradict this node's. */
     boolean excludes(VoteGreeting peer) {
+        if (history.contradicts(peer.history)) {
+            return true;
+        }
         boolean rival = seat == peer.seat && store != peer.store;
-        boolean settled = hasSucceeded(peer) || (rival && state.turn() == VoteState.REVOKED);
+        boolean settled = hasSucceeded(peer) || history.revoked().contains(peer.seat);
         return switch (peer.state.phase()) {
             case OVERRULED -> true;
             case OUTDATED -> !settled;
@@ -40,10 +52,10 @@ record VoteGreeting(
         if (seat != peer.seat || store == peer.store || peer.state.phase().isContained()) {
             return state;
         }
-        VoteState own = peer.hasSucceeded(this) ? state.relieved() : state.acquitted(peer.state);
+        VoteState own = peer.hasSucceeded(this) ? state.relieved() : state;
         // A holder that cannot reach the row learns its content from the rival.
         return own.phase().holds() && peer.confirmed && !confirmed
-                ? own.read(peer.state.turn(), false)
+                ? own.read(VoteState.rowOf(peer.state.turn()), false)
                 : own.heard(peer.state.turn());
     }
 }

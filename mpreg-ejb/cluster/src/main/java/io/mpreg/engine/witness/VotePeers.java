@@ -32,8 +32,9 @@ final class VotePeers {
             Condition condition,
             String cause,
             DatabaseProof.Progress proof) {
-        static Notice idle(Condition condition) {
-            return new Notice(VoteGreeting.NONE, condition, "", DatabaseProof.Progress.NONE);
+        static Notice idle(Condition condition, SeatHistory history) {
+            return new Notice(
+                    VoteGreeting.idle(history), condition, "", DatabaseProof.Progress.NONE);
         }
     }
 
@@ -61,7 +62,7 @@ final class VotePeers {
 
     Notice of(Member member) {
         Notice notice = notices.get(member);
-        return notice == null ? Notice.idle(Condition.NO_KEY) : notice;
+        return notice == null ? Notice.idle(Condition.NO_KEY, SeatHistory.NONE) : notice;
     }
 
     VoteGreeting own() {
@@ -185,7 +186,7 @@ final class VotePeers {
                     case OVERRULED ->
                             "is overruled: the database has forgotten a commit, and both nodes may have served alone. It refuses service, and its data folder keeps what it has confirmed. If its partner serves, stop this node, move that folder away, and start it again. Otherwise, or to go on with its data instead, do that to its partner, and run 'mpreg cluster recover' on this node";
                     case SPLIT ->
-                            "and its partner both serve alone, because the database has forgotten a commit. Let both reach one primary database, which overrules one of them; or stop one, move its data folder away, and start it again";
+                            "is on one side of a split: both sides serve, because the database has forgotten a commit. Let both reach one primary database, which overrules a node that serves alone; or stop all nodes of one side, move their data folders away, and start them again";
                 };
         return new VoteStatus.Node(
                 node, turn, condition, text.isEmpty() ? "" : "node '" + node + "' " + text);

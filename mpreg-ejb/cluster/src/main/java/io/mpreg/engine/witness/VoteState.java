@@ -22,10 +22,12 @@ package io.mpreg.engine.witness;
  *  OUTDATED
  * CASTING    all groups do without the seat                     ARMED, at the next turn
  *            the row or a peer contradicts it                   OVERRULED
- * OVERRULED  an armed peer has left that very turn to it        UNARMED, at the next turn
  * any        a recovery has revoked the seat; for OVERRULED     UNARMED, for good
  *            only one on this node
  * </pre>
+ *
+ * <p>The row has twice the turn, and one less for a mere claim. So a holder's poll replaces a lost
+ * claim that has run late, after a restore.
  *
  * <p>A node casts and offers only a turn that is on its disk. Run {@code VoteModelTest} after any
  * change here.
@@ -64,6 +66,20 @@ record VoteState(Phase phase, long turn, long seen, long taken) {
         return new VoteState(overruled ? Phase.OVERRULED : phase, turn, -1, 0);
     }
 
+    /** Returns the row's value for a turn that is on a disk. */
+    static long rowOf(long turn) {
+        return 2 * turn;
+    }
+
+    static long turnOf(long row) {
+        return (row + 1) / 2;
+    }
+
+    /** Returns the row's value that claims the next turn. */
+    long claim() {
+        return rowOf(turn + 1) - 1;
+    }
+
     /** Returns the turn to which a poll raises the row. That repairs a restored database. */
     long polledTurn() {
         return phase.isContained() ? 0 : turn;
@@ -84,10 +100,11 @@ record VoteState(Phase phase, long turn, long seen, long taken) {
     }
 
     /** Takes the answer to a poll or a claim, however late it is. */
-    VoteState read(long row, boolean mine) {
+    VoteState read(long value, boolean mine) {
+        long row = turnOf(value);
         VoteState noted = new VoteState(phase, turn, Math.max(seen, row), taken);
         if (!mine || row >= REVOKED) {
-            return phase.holds() && row == turn
+            return phase.holds() && value == rowOf(turn)
                     ? noted.to(Phase.OVERRULED, turn)
                     : noted.heard(row);
         }
@@ -100,7 +117,7 @@ record VoteState(Phase phase, long turn, long seen, long taken) {
                 if (row > turn) {
                     yield row % 2 == 0 ? noted.relieved() : noted.outdated();
                 }
-                yield row == turn ? noted.to(Phase.CASTING, turn) : noted;
+                yield value == rowOf(turn) ? noted.to(Phase.CASTING, turn) : noted;
             }
             case CASTING -> row > turn ? noted.to(Phase.OVERRULED, turn) : noted;
             case UNARMED, OUTDATED, OVERRULED -> noted;
@@ -134,18 +151,6 @@ record VoteState(Phase phase, long turn, long seen, long taken) {
     /** Drops the turn of an old copy, which the node has long handed on. */
     VoteState relieved() {
         return phase == Phase.RESUMING || phase == Phase.OUTDATED ? to(Phase.UNARMED, 0) : this;
-    }
-
-    /**
-     * Takes the state of a peer. A claim that it has lost can reach the row after a restore, and
-     * overrule the holder. If the peer knows of that loss, it has never cast, and never will at
-     * this turn.
-     */
-    VoteState acquitted(VoteState peer) {
-        boolean conceded = peer.phase == Phase.ARMED && peer.turn == turn - 1 && peer.taken == turn;
-        return phase == Phase.OVERRULED && conceded && Math.max(seen, taken) <= turn
-                ? to(Phase.UNARMED, turn + 1)
-                : this;
     }
 
     VoteState revoked() {

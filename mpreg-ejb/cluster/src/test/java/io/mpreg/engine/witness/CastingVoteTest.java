@@ -18,6 +18,7 @@ import io.mpreg.engine.witness.VotingPair.Node;
 import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -79,9 +80,9 @@ class CastingVoteTest {
     @Test
     void anIdleNodeSendsOneStatementEachSecond() {
         pair.start();
-        a.statements = 0;
+        a.sent.clear();
         pair.settle();
-        assertThat(a.statements).isEqualTo(10);
+        assertThat(a.sent).hasSize(10);
     }
 
     @Test
@@ -164,7 +165,7 @@ class CastingVoteTest {
         start(b);
         assertThat(a.vote.allowsSeat()).isFalse();
         expect(NO_SEAT, NO_KEY);
-        assertThat(a.statements).isZero();
+        assertThat(a.sent).isEmpty();
         assertThat(a.files).isEmpty();
     }
 
@@ -201,7 +202,7 @@ class CastingVoteTest {
         a.diskFails = true;
         start(b);
         expect(DISK_FAILS, CATCHING_UP);
-        assertThat(pair.rows.get("shop/seat/7").turn()).isEqualTo(1);
+        assertThat(pair.rows.get("shop/seat/7").turn()).isEqualTo(VoteState.rowOf(1));
         a.diskFails = false;
         pair.settle();
         expect(READY, READY);
@@ -353,6 +354,87 @@ class CastingVoteTest {
     }
 
     @Test
+    void aLostClaimThatRunsAfterARestoreOverrulesNobody() {
+        pair.start();
+        pair.network.cut("a", "b");
+        pair.settle();
+        Node holder = a.vote.casts() ? a : b;
+        Node loser = a.vote.casts() ? b : a;
+        kill(loser);
+        pair.rows.clear();
+        loser.sent.forEach(Runnable::run);
+        assertThat(pair.rows).containsKey("shop/seat/7");
+        start(loser);
+        assertThat(holder.condition()).isEqualTo(CASTING);
+        pair.network.heal();
+        pair.settle();
+        expect(READY, READY);
+    }
+
+    /* Either node may lead the registry, which replaces the seat. */
+    @Test
+    void bothNodesKnowOfALostTurnThatOnlyOneHasSeen() {
+        pair.start();
+        a.loseDatabase();
+        pair.rows.put("shop/seat/7", new VoteTable.Row(1, 99));
+        pair.settle();
+        pair.rows.clear();
+        a.findDatabase();
+        pair.settle();
+        assertThat(a.vote.isSeatLost() && b.vote.isSeatLost()).isTrue();
+    }
+
+    @Test
+    void aRevocationOutlastsTheRowTheSeatAndTheNodeThatMadeIt() {
+        letAServeAlone();
+        kill(a);
+        var backup = new HashMap<>(pair.rows);
+        start(b);
+        b.loseDatabase();
+        b.vote.revokeSeat();
+        pair.replaceSeat();
+        Node c = pair.new Node("c");
+        start(c);
+        kill(b);
+        kill(c);
+        start(c);
+        pair.rows.putAll(backup);
+        pair.network.cut("a", "c");
+        pair.seat = 7;
+        a.start();
+        for (int tick = 0; tick < 100; tick++) {
+            pair.advance(100);
+            assertThat(a.vote.casts()).isFalse();
+        }
+        assertThat(a.condition()).isEqualTo(NO_SEAT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theSidesOfASplitStayApartWithNewPartners(boolean onlyNewNodes) {
+        split();
+        Node c = pair.new Node("c");
+        Node d = pair.new Node("d");
+        a.database = c.database = new HashMap<>();
+        a.findDatabase();
+        pair.network.cut("a", "d");
+        pair.network.cut("c", "b");
+        pair.network.cut("c", "d");
+        start(c);
+        start(d);
+        expect(READY, READY);
+        if (onlyNewNodes) {
+            pair.seat = 0;
+            List.of(a, b, c, d).forEach(this::kill);
+            List.of(c, d).forEach(this::start);
+        }
+        pair.network.heal();
+        pair.settle();
+        assertThat(c.cluster.member("d")).isEmpty();
+        assertThat(List.of(c.sees(d).condition(), d.sees(c).condition())).containsOnly(SPLIT);
+    }
+
+    @Test
     void twoHoldersDoNotLinkAndBothSaySo() {
         split();
         b.loseDatabase();
@@ -377,6 +459,27 @@ class CastingVoteTest {
         start(a);
         assertThat(b.isAlone()).isTrue();
         assertThat(a.vote.overruling()).contains(b.sees(a).reason());
+    }
+
+    @Test
+    void aFullHistoryKeepsItsRevocationsAndFitsTheFile() {
+        TurnFile file = new TurnFile(a.disk(), 1);
+        List<Long> seats = LongStream.range(0, 64).mapToObj(n -> Long.MAX_VALUE - n).toList();
+        file.want(
+                new StoredTurn(
+                        file.wanted().store(),
+                        7,
+                        1,
+                        false,
+                        0,
+                        StoredTurn.Receipt.NONE,
+                        seats,
+                        SeatHistory.NONE));
+        seats.forEach(seat -> file.note(history -> history.revoking(seat)));
+        seats.forEach(seat -> file.note(history -> history.with(seat, 1_000_001, seat)));
+        SeatHistory history = file.force().history();
+        assertThat(history.events()).hasSize(32 + 4);
+        assertThat(history.revoked()).hasSameElementsAs(seats.subList(60, 64));
     }
 
     @Test

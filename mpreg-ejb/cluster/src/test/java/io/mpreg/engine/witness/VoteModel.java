@@ -30,7 +30,8 @@ final class VoteModel {
         STARTING_UNARMED,
         ONE_DATABASE,
         MEMORY_OF_THE_ROW,
-        MEMORY_OF_A_LOST_CLAIM
+        MEMORY_OF_A_LOST_CLAIM,
+        LOWER_CLAIMS
     }
 
     private static final int FOLLOWER = 0;
@@ -85,10 +86,10 @@ final class VoteModel {
                         vote.taken(),
                         term,
                         role,
-                        claim + 1,
+                        VoteState.turnOf(claim),
                         offer + 1,
-                        row,
-                        named ? 1 : 0
+                        row / 2,
+                        row % 2 * 2 + (named ? 1 : 0)
                     }) {
                 key = key << 3 | digit;
             }
@@ -163,14 +164,15 @@ final class VoteModel {
         VoteGreeting other = greeting(peer, 2);
         boolean apart = own.excludes(other) || other.excludes(own);
         forbid(self.casts() && peer.casts(), apart ? "both cast, apart" : "both cast, linked");
-        forbid(apart && !restored, "the nodes stay apart without cause");
+        forbid(apart && restore != Restore.ANY_TIME, "the nodes stay apart without cause");
         if (self.casts()) {
             highestCast = Math.max(highestCast, self.vote.turn());
         }
     }
 
     private static VoteGreeting greeting(Node node, long store) {
-        return new VoteGreeting(1, store, node.vote, false, StoredTurn.Receipt.NONE);
+        return new VoteGreeting(
+                1, store, node.vote, false, StoredTurn.Receipt.NONE, SeatHistory.NONE);
     }
 
     private void raftSteps() {
@@ -215,11 +217,12 @@ final class VoteModel {
     private void voteSteps() {
         long turn = self.vote.turn();
         if (self.claim == NONE && self.vote.mayClaim() && turn < turns) {
-            self.claim = turn + 1;
+            self.claim =
+                    without == Without.LOWER_CLAIMS ? VoteState.rowOf(turn + 1) : self.vote.claim();
             step("claims");
         }
         if (self.claim != NONE) {
-            raise(self.claim);
+            write(self.claim);
             self.claim = NONE;
             step("has its claim run");
             self.claim = NONE;
@@ -277,8 +280,8 @@ final class VoteModel {
         if (!restored
                 && (restore == Restore.ANY_TIME
                         || (restore == Restore.WHEN_SEEN && isSafe(self) && isSafe(peer)))) {
-            for (long turn = 0; turn < self.row; turn += 2) {
-                self.row = peer.row = turn;
+            for (long row = 0; row < self.row; row += VoteState.rowOf(2)) {
+                self.row = peer.row = row;
                 self.named = peer.named = false;
                 restored = true;
                 step("has its database restored");
@@ -287,7 +290,7 @@ final class VoteModel {
     }
 
     private boolean isSafe(Node node) {
-        return node.vote.seen() >= node.row
+        return node.vote.seen() >= VoteState.turnOf(node.row)
                 || (node.offer == NONE && node.vote.equals(restarted(node.vote)));
     }
 
@@ -299,11 +302,15 @@ final class VoteModel {
     }
 
     private void raise(long turn) {
-        if (self.row < turn) {
-            self.row = turn;
-            self.named = turn % 2 == 1;
+        write(VoteState.rowOf(turn));
+    }
+
+    private void write(long row) {
+        if (self.row < row) {
+            self.row = row;
+            self.named = VoteState.turnOf(row) % 2 == 1;
             if (without != Without.ONE_DATABASE) {
-                peer.row = turn;
+                peer.row = row;
                 peer.named = false;
             }
         }

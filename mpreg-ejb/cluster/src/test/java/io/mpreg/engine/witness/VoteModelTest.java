@@ -41,6 +41,7 @@ class VoteModelTest {
         "MARKS, NEVER, 1, two leaders in a term",
         "CURRENT_TERM_IN_MARKS, NEVER, 1, two leaders in a term",
         "MARKS_AFTER_CASTING, NEVER, 1, two leaders in a term",
+        "LOWER_CLAIMS, WHEN_SEEN, 0, the nodes stay apart",
         "ONE_DATABASE, NEVER, 0, both cast",
         "STARTING_UNARMED, WHEN_SEEN, 0, both cast",
         "MEMORY_OF_THE_ROW, WHEN_SEEN, 0, both cast",

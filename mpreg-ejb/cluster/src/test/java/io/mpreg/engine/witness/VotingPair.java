@@ -33,6 +33,10 @@ final class VotingPair {
     final class Node implements VoteParticipant, VoteTable {
         final String id;
         final List<Runnable> hangingWrites = new ArrayList<>();
+
+        /** Each statement so far, to be run again as if it had been delayed. */
+        final List<Runnable> sent = new ArrayList<>();
+
         Map<Integer, byte[]> files = new HashMap<>();
         Map<String, Row> database = rows;
         CompletableFuture<Void> databaseAnswers = CompletableFuture.completedFuture(null);
@@ -42,7 +46,7 @@ final class VotingPair {
         boolean hasPartner = true;
         boolean markedWhileCasting;
         long index;
-        int statements;
+
         Cluster cluster;
         CastingVote vote;
 
@@ -128,14 +132,16 @@ final class VotingPair {
 
         @Override
         public CompletableFuture<Row> raise(String row, long turn, long holder) {
-            statements++;
-            return databaseAnswers.thenApply(
-                    any -> {
+            Runnable write =
+                    () -> {
                         if (database.getOrDefault(row, Row.NONE).turn() < turn) {
                             database.put(row, new Row(turn, holder));
                         }
-                        return database.getOrDefault(row, Row.NONE);
-                    });
+                    };
+            sent.add(write);
+            return databaseAnswers
+                    .thenRun(write)
+                    .thenApply(any -> database.getOrDefault(row, Row.NONE));
         }
 
         @Override

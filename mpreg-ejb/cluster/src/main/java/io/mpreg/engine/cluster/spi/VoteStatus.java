@@ -32,7 +32,7 @@ public record VoteStatus(List<Node> nodes) {
         OUTDATED,
         /** It has served alone beside another node, and the database names the other. */
         OVERRULED,
-        /** It serves alone beside another node, and neither has been overruled yet. */
+        /** It serves on one side of a split, and neither side has been overruled. */
         SPLIT;
 
         /** Returns whether the node stays apart from the others until an operator acts. */

@@ -2,6 +2,7 @@ package io.mpreg.engine.cluster.spi;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The casting vote of a pair, as the systems of a node use it. Each group of a pair has a third
@@ -40,8 +41,20 @@ public interface Witness {
         return false;
     }
 
+    /**
+     * Stops any holder of the seat before an operator's recovery, and fails without the database.
+     */
+    default CompletableFuture<?> prepareRecovery() {
+        return CompletableFuture.completedFuture(true);
+    }
+
     /** Ends the present seat for all nodes, because a recovery goes on without it. */
     default void revokeSeat() {}
+
+    /** Returns whether a recovery has ended the seat with a token. */
+    default boolean isRevoked(long seat) {
+        return false;
+    }
 
     /** Returns whether this node casts now. Ask again at the moment of each confirmation. */
     default boolean casts() {

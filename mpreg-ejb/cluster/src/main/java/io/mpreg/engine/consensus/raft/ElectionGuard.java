@@ -6,8 +6,10 @@ import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
 import io.mpreg.engine.cluster.spi.Quorum;
+import io.mpreg.engine.cluster.spi.Witness;
 import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.raft.RaftReplica.LogEnd;
+import io.mpreg.engine.consensus.spi.ReplicaId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -101,14 +103,23 @@ final class ElectionGuard {
         return age.isOutdated() && !hasCaughtUp() && node.leader() == null && !hasHeardAll();
     }
 
-    /** Returns whether so many voters are lost that no leader can ever be elected. */
-    boolean isOrphaned() {
+    /** Returns whether so many voters are lost or revoked that no leader can ever be elected. */
+    boolean isOrphaned(Witness witness) {
         return node.leader() == null
                 && !Quorum.isMajority(
                         node.votingMemberCount()
                                 - node.remoteVotingMembers().stream()
-                                        .filter(lost::contains)
+                                        .filter(
+                                                voter ->
+                                                        lost.contains(voter)
+                                                                || isRevoked(
+                                                                        RaftMember.of(voter),
+                                                                        witness))
                                         .count(),
                         node.votingMemberCount());
+    }
+
+    private static boolean isRevoked(ReplicaId voter, Witness witness) {
+        return voter.isSeat() && witness.isRevoked(voter.token());
     }
 }

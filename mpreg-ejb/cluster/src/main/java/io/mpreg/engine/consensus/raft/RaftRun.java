@@ -321,7 +321,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                         lastIndex,
                         guard.hasCaughtUp(),
                         guard.abstains(),
-                        guard.isOrphaned(),
+                        guard.isOrphaned(host.cluster().witness()),
                         fetch.isWedged(),
                         node.role() == RaftRole.LEARNER);
         announce();

@@ -32,7 +32,11 @@ public final class RegistryRepair {
     private CompletableFuture<Nothing> recoverHere() {
         return member.follower.chosen().isPresent()
                 ? CompletableFuture.completedFuture(Nothing.VALUE)
-                : member.founding.recover().thenApply(done -> Nothing.VALUE);
+                : context.cluster
+                        .witness()
+                        .prepareRecovery()
+                        .thenComposeAsync(revoked -> member.founding.recover(), context::inLoop)
+                        .thenApply(done -> Nothing.VALUE);
     }
 
     /** Returns the member from whose copy a recovery would go on; empty if none is needed. */
