@@ -144,7 +144,7 @@ class RivalHoldersTest {
 
         a.expect("b", Condition.SPLIT);
         b.expect("a", Condition.SPLIT);
-        nodes.awaitWarning("both serve alone");
+        nodes.awaitWarning("both sides serve");
         b.rows = primary;
         b.expect("b", Condition.OVERRULED);
         a.expect("b", Condition.OVERRULED);

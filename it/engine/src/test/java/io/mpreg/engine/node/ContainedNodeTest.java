@@ -211,6 +211,25 @@ class ContainedNodeTest {
     }
 
     @Test
+    void aCopyThatLacksOnlyTheLastMessageDoesNotEraseIt() {
+        letAServeAlone();
+        lab.database().away("a", "b");
+        lab.pass(1_000);
+        Runnable restore = lab.copyFolder("a");
+        restart("b");
+        send("a", 1);
+        lab.pass(3_000);
+        lab.cutPower("a", "b");
+        restore.run();
+        lab.database().repair();
+        restart("a");
+        restart("b");
+        lab.pass(20_000);
+
+        expectFailoverTo("b", 4);
+    }
+
+    @Test
     void anOldCopyOfAFormerHolderNeedsNoOperator() {
         letAServeAlone();
         Runnable restore = lab.copyFolder("a");

@@ -83,7 +83,7 @@ public final class CastingVote implements Witness, AutoCloseable {
                         writer,
                         new ConcurrentSkipListMap<>());
         peers = new VotePeers(cluster, clock);
-        history = new HistoryUpkeep(context, peers, loop::execute);
+        history = new HistoryUpkeep(context, peers, loop);
     }
 
     /** Reads the turn, after the registry has locked its folder and before the systems open. */
