@@ -40,6 +40,14 @@ public interface Standing extends Freshness {
         return Quorum.of(voters());
     }
 
+    /**
+     * Returns whether a majority may be serving without this node. Its nodes may just as well be
+     * down, so this node makes way for them, and goes on with its own work.
+     */
+    default boolean mayBeOutvoted() {
+        return !isCurrent() && (quorum().isSeated() || quorum().isMajority(away()));
+    }
+
     /** Returns the nodes that are not in the view. They may hold what no member has. */
     Set<String> away();
 

@@ -130,6 +130,11 @@ public final class FederationHost {
         return node.cluster().map(cluster -> cluster.standing().isCurrent()).orElse(true);
     }
 
+    /** Returns whether a majority of this cluster may have another gateway. */
+    public boolean mayBeOutvoted() {
+        return node.cluster().filter(cluster -> cluster.standing().mayBeOutvoted()).isPresent();
+    }
+
     /**
      * Returns the settings of a durable queue of federation, whose deliveries never time out. With
      * one replica it belongs to this node alone.

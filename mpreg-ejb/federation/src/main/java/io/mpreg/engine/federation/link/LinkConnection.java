@@ -57,6 +57,7 @@ final class LinkConnection implements LinkListener, Channel.Sent {
     private long ping;
     private long pingedAt;
     private boolean pinging;
+    private boolean yields;
 
     /** The latest whole envelope of the frame that is being read. */
     private @Nullable Envelope model;
@@ -73,6 +74,11 @@ final class LinkConnection implements LinkListener, Channel.Sent {
     /** Returns the other cluster; empty before the handshake. */
     String peer() {
         return peer;
+    }
+
+    /** Returns whether the other gateway has said that its cluster's majority may be elsewhere. */
+    boolean yields() {
+        return yields;
     }
 
     boolean isEnded() {
@@ -100,7 +106,8 @@ final class LinkConnection implements LinkListener, Channel.Sent {
                                 .number(LinkProtocol.VERSION)
                                 .text(host.self)
                                 .text(host.node.info().node())
-                                .flag(true));
+                                .flag(true)
+                                .flag(host.mayBeOutvoted()));
     }
 
     void establish(String cluster, LinkMeter counts) {
@@ -144,7 +151,7 @@ final class LinkConnection implements LinkListener, Channel.Sent {
             pinging = true;
             pingedAt = host.clock.nanos();
             ping++;
-            control(LinkProtocol.PING, out -> out.number(ping));
+            control(LinkProtocol.PING, out -> out.number(ping).flag(host.mayBeOutvoted()));
             grant();
         }
     }
@@ -271,6 +278,7 @@ final class LinkConnection implements LinkListener, Channel.Sent {
         if (in.hasMoreFields() && in.flag()) {
             output.allowBlocks();
         }
+        yields = in.hasMoreFields() && in.flag();
         table.greeted(this, cluster, node);
     }
 
@@ -278,6 +286,7 @@ final class LinkConnection implements LinkListener, Channel.Sent {
         switch (type) {
             case LinkProtocol.PING -> {
                 long number = in.number();
+                yields = in.hasMoreFields() && in.flag();
                 control(LinkProtocol.PONG, out -> out.number(number));
             }
             case LinkProtocol.PONG -> pong(in.number());

@@ -10,15 +10,16 @@ final class LinkProtocol {
     static final int VERSION = 1;
 
     /**
-     * The oldest and the newest version spoken, the cluster, the node, and whether it reads {@link
-     * #SIBLING}. The dialling side is first.
+     * The oldest and the newest version spoken, the cluster, the node, whether it reads {@link
+     * #SIBLING}, and whether it yields to another gateway of its cluster. The dialling side is
+     * first.
      */
     static final int HELLO = 200;
 
     /** The error that ends the connection. */
     static final int GOODBYE = 201;
 
-    /** A number that {@link #PONG} repeats. */
+    /** A number that {@link #PONG} repeats, and whether the sender yields, as in {@link #HELLO}. */
     static final int PING = 202;
 
     static final int PONG = 203;

@@ -73,6 +73,14 @@ public final class LinkTable {
         boolean dialling;
 
         int dials;
+
+        /**
+         * Returns whether it has a connection that no other gateway of the neighbour may replace.
+         */
+        boolean isSettled() {
+            LinkConnection present = connection;
+            return present != null && !present.yields();
+        }
     }
 
     final ClusterGraph graph;
@@ -120,6 +128,12 @@ public final class LinkTable {
 
     public void heartbeat() {
         List.copyOf(sockets).forEach(LinkConnection::heartbeat);
+        slots.forEach(
+                (cluster, slot) -> {
+                    if (slot.connection != null && !slot.isSettled()) {
+                        dialAfter(host.settings.heartbeat(), cluster, slot);
+                    }
+                });
     }
 
     public LinkListener accept(Channel channel, String principal) {
@@ -174,7 +188,7 @@ public final class LinkTable {
 
     private void dial(String cluster, Slot slot) {
         LinkDialler port = dialler;
-        if (port == null || heldOpen.contains(cluster) || slot.connection != null) {
+        if (port == null || heldOpen.contains(cluster) || slot.isSettled()) {
             slot.dialling = false;
             return;
         }
@@ -196,7 +210,7 @@ public final class LinkTable {
                                 return;
                             }
                             socket.attach(channel);
-                            if (dialler == null || slot.connection != null) {
+                            if (dialler == null || slot.isSettled()) {
                                 socket.end(linkedAlready(cluster), true);
                             } else if (!socket.isEnded()) {
                                 sockets.add(socket);
@@ -226,8 +240,10 @@ public final class LinkTable {
                                 .anyMatch(
                                         own ->
                                                 own.dialled.equals(cluster)
+                                                        && !own.yields()
                                                         && !own.isSilentFor(stale));
-        if (crossed || (old != null && !old.isSilentFor(stale))) {
+        boolean outvoted = !slot.isSettled() && !socket.yields();
+        if (crossed || (old != null && !old.isSilentFor(stale) && !outvoted)) {
             throw linkedAlready(cluster);
         }
         if (old != null) {
