@@ -205,6 +205,11 @@ public final class CastingVote implements Witness, AutoCloseable {
     }
 
     @Override
+    public boolean isAheadOf(String node) {
+        return peers.isAheadOf(node);
+    }
+
+    @Override
     public Runnable join(String name, VoteParticipant participant) {
         context.participants().put(name, participant);
         return () -> context.participants().remove(name, participant);

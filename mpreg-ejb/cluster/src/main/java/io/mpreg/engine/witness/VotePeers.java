@@ -5,7 +5,9 @@ import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.VoteStatus;
 import io.mpreg.engine.cluster.spi.VoteStatus.Condition;
+import io.mpreg.engine.memory.RecentMap;
 import java.lang.System.Logger;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,8 @@ final class VotePeers {
     /** The time after which a peer that no longer greets counts as stopped. */
     private static final long STOPPED_MS = 15_000;
 
+    private static final int MAX_PEERS = 64;
+
     /** A node's entry in the catalog. The cause completes the text of its condition. */
     record Notice(
             VoteGreeting greeting,
@@ -45,6 +49,10 @@ final class VotePeers {
     private final Map<Member, Notice> notices = new ConcurrentHashMap<>();
     private final Map<String, Rival> rivals = new ConcurrentHashMap<>();
 
+    /** The latest word of each peer. Its handshake comes before its notice. */
+    private final Map<String, VoteGreeting> latest =
+            Collections.synchronizedMap(RecentMap.lastUsed(MAX_PEERS));
+
     VotePeers(Cluster cluster, LongSupplier clock) {
         this.cluster = cluster;
         this.clock = clock;
@@ -56,6 +64,7 @@ final class VotePeers {
                                 notices.remove(member);
                             } else {
                                 notices.put(member, NOTICE.read(value));
+                                latest.put(member.node(), of(member).greeting);
                             }
                         });
     }
@@ -103,7 +112,14 @@ final class VotePeers {
         }
     }
 
+    boolean isAheadOf(String node) {
+        VoteGreeting own = own();
+        VoteGreeting peer = latest.getOrDefault(node, VoteGreeting.NONE);
+        return own.seat() == peer.seat() && own.state().turn() > peer.state().turn();
+    }
+
     void greeted(String node, VoteGreeting peer) {
+        latest.put(node, peer);
         VoteGreeting own = own();
         if (own.excludes(peer) || peer.excludes(own)) {
             rivals.put(node, new Rival(peer.state(), clock.getAsLong()));

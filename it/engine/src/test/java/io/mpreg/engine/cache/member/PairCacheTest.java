@@ -11,6 +11,7 @@ import io.mpreg.engine.cluster.spi.Witness;
 import io.mpreg.engine.registry.RegistrySteps;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -158,6 +159,42 @@ class PairCacheTest {
         assertThat(on(winner).get("plain", Long.class).isPresent())
                 .as("the region is still replicated")
                 .isEqualTo(!recreated);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void oldEntriesDoNotReturnToASurvivorThatDoesNotCastYet(boolean databaseAway) {
+        on("a").configure(REPLICATED);
+        increment("a", "count");
+        on("a").put("removed", 1L);
+        on("a").put("changed", 1L);
+        cut();
+        increment(winner, "count");
+        on(winner).remove("removed");
+        on(winner).put("changed", 2L);
+        lab.cutPower(winner);
+        if (databaseAway) {
+            lab.database().away(winner);
+        }
+
+        lab.network().heal();
+        lab.start(winner).pass(10_000);
+
+        for (String key : List.of("count", "removed", "changed")) {
+            assertThat(on(winner).get(key, Long.class)).as(key).isEmpty();
+            assertThat(on(loser).get(key, Long.class)).as(key).isEmpty();
+        }
+    }
+
+    @Test
+    void aSurvivorThatRestartsAfterItsPartnerHasCaughtUpGetsItsEntriesBack() {
+        cut();
+        increment(winner, "count");
+        lab.heal();
+        lab.awaitPair().cutPower(winner);
+        lab.start(winner).pass(10_000);
+
+        assertThat(increment(winner, "count")).isEqualTo(2);
     }
 
     @Test

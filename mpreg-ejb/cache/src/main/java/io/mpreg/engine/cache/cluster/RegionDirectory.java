@@ -149,6 +149,10 @@ final class RegionDirectory {
         if (theirs.definition().configured()) {
             report(theirs.definition(), kept.definition());
         }
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "region ''{0}'' loses its older entries, atomic ones too: this node has restarted after it served alone, so the copy of its partner may be outdated",
+                theirs.name());
         removed.add(theirs.confirmed());
         outbox.broadcast(new PeerMessage.Definitions(List.of(kept), List.of(theirs), false));
         return kept;

@@ -24,7 +24,7 @@ final class CacheMarks implements VoteParticipant {
         this.coordinators = coordinators;
     }
 
-    /* A returning partner yields its regions only to a node that still casts. */
+    /* A returning partner must yield its regions before it gets the turn. */
     @Override
     public boolean doesWithoutSeat() {
         return peers.haveAllGreeted();

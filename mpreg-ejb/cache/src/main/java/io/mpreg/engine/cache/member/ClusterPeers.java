@@ -93,12 +93,13 @@ public final class ClusterPeers implements CachePeers {
         /** The number up to which its broadcasts are applied; -1 between a gap and a greeting. */
         volatile long applied = -1;
 
-        /** Whether it has joined while this node casts, and has not greeted yet. */
-        volatile boolean yields = cluster.witness().casts();
+        /** Whether it has missed a turn of this node, and has not greeted yet. */
+        volatile boolean yields;
 
         Peer(Member member, Listener listener) {
             this.id = member.toString();
             this.listener = listener;
+            yields = cluster.witness().casts() || cluster.witness().isAheadOf(member.node());
             link = new PeerLink(cluster, member, memory, dropped, this::repair);
             transfers = new RegionTransfers(cluster, member, memory);
             barrier = new DeliveryBarrier(() -> ask(id, BARRIER, Nothing.VALUE), timers);

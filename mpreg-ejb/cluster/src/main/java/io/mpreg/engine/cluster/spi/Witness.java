@@ -66,6 +66,11 @@ public interface Witness {
         return false;
     }
 
+    /** Returns whether a peer has missed a turn in which this node has served alone. */
+    default boolean isAheadOf(String node) {
+        return false;
+    }
+
     /** Adds a participant under a name that it has on all nodes, and returns its removal. */
     default Runnable join(String name, VoteParticipant participant) {
         return () -> {};
