@@ -114,7 +114,8 @@ class RemoteRecoveryTest {
         lab.crash("a");
         lab.pass(6_000);
 
-        assertThatThrownBy(at("b")::recover).hasMessageContaining("[a] may store");
+        assertThatThrownBy(at("b")::recover)
+                .hasMessageContainingAll("[a] may store", "xa-branches=auto");
     }
 
     @Test

@@ -203,7 +203,18 @@ final class BranchDecisions {
                                 .isPresent();
         // A node that has joined or left meanwhile may be in neither list.
         excused.retainAll(excused(caller));
-        members.requireAll(others, leaderAnswered ? excused : Set.of());
+        try {
+            members.requireAll(others, leaderAnswered ? excused : Set.of());
+        } catch (MpregException silence) {
+            throw !BranchPledges.covers(caller) || deposits.orElseThrow().pledges.binds(caller)
+                    ? silence
+                    : MpregException.of(
+                            silence.code(),
+                            silence.getMessage()
+                                    + ". With three nodes and the rule xa-branches=auto first in mpreg.queue.replicas, later scans need only a majority",
+                            silence.details(),
+                            silence);
+        }
         return page;
     }
 
