@@ -42,7 +42,7 @@ class StoredThingsTest {
     private static final String PAIR = "a pair's";
     private static final String KEYLESS_PAIR = "two nodes without";
     private static final Set<String> PAIR_SAMPLE =
-            Set.of("lost for good", "lost disk", "backup and restore", "stop with hand-over");
+            Set.of("killed", "lost disk", "backup and restore", "stop with hand-over");
 
     private static final String REPLICAS = "mpreg.queue.replicas";
 
@@ -127,6 +127,7 @@ class StoredThingsTest {
                         LINK_QUEUE));
         for (String n : List.of("3", PAIR)) {
             all.add(column("stop with hand-over", n, lab -> lab.leave("a")));
+            all.add(column("killed", n, lab -> lab.cutPower("a")));
             all.add(column("drain and forget", n, lab -> retire(lab)));
         }
         all.add(
@@ -162,7 +163,6 @@ class StoredThingsTest {
                             lab.cutPower("a");
                             lab.pass(20_000);
                             lab.database().repair();
-                            giveUp(lab);
                         }));
         all.add(
                 column(
@@ -174,7 +174,6 @@ class StoredThingsTest {
                             lab.cutPower("b");
                             lab.database().empty();
                             lab.start("b");
-                            giveUp(lab);
                         }));
         all.add(
                 column(
@@ -183,8 +182,7 @@ class StoredThingsTest {
                         lab -> {
                             lab.cutPower("b");
                             lab.pass(10_000);
-                            lab.start("b").awaitPair();
-                            forget(lab);
+                            lab.start("b").awaitPair().cutPower("a");
                         }));
         all.add(column("gains a witness, then lost", KEYLESS_PAIR, StoredThingsTest::gainWitness));
         return all.stream().filter(column -> isChosen(column.get())).toList();
@@ -292,11 +290,6 @@ class StoredThingsTest {
 
     private static void forget(RegistrySteps lab) {
         lab.cutPower("a");
-        giveUp(lab);
-    }
-
-    /* A parked commit waits for its node until that is forgotten. */
-    private static void giveUp(RegistrySteps lab) {
         lab.pass(10_000);
         lab.repair("b").forget("a");
     }

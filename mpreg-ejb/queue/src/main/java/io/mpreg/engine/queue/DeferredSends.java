@@ -92,6 +92,7 @@ public final class DeferredSends {
         private int taken;
         private long since;
         private Optional<String> firstSender = Optional.empty();
+        private boolean repeat;
 
         private Reservation(
                 String name, QueueMessage message, boolean restored, boolean copy, boolean fanOut) {
@@ -130,6 +131,12 @@ public final class DeferredSends {
         /** Makes it the repetition of a send that a node may have made. */
         public void repeats(String node) {
             firstSender = Optional.of(node);
+            repeat = true;
+        }
+
+        /** Makes it a first attempt, which another node may have made in this node's name. */
+        public void deposited(String self) {
+            firstSender = Optional.of(self);
         }
 
         /** Makes it a part of a transaction that began at a time, in milliseconds since 1970. */
@@ -366,6 +373,16 @@ public final class DeferredSends {
         return placement.parking().unconfirmed(all, ordered);
     }
 
+    /** See {@link ParkedSends#waiting}. */
+    public Set<Ulid> waiting(String queue, Set<Ulid> messages) {
+        return placement.parking().waiting(queue, messages);
+    }
+
+    /** See {@link ParkedSends#forceCommits}. */
+    public void forceCommits() {
+        placement.parking().forceCommits();
+    }
+
     /** See {@link ParkedSends#inherited}. */
     public List<String> inherited() {
         return placement.parking().inherited();
@@ -494,6 +511,7 @@ public final class DeferredSends {
                     Parking.wrap(
                             reservation.additional ? send.asAdditional() : send,
                             reservation.firstSender,
+                            reservation.repeat,
                             reservation.isForName(),
                             reservation.since);
         }

@@ -4,10 +4,13 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.EarlyOperations;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.queue.DeferredSends;
@@ -115,6 +118,24 @@ final class Deposits implements AutoCloseable {
         return startedEmpty;
     }
 
+    /** Returns whether all nodes expect their deposits to be taken over while they are away. */
+    boolean failsOver() {
+        return cluster.releaseGate().hasReached(ReleaseLevel.V0_5);
+    }
+
+    /**
+     * Returns whether an atomic commit that holds deliveries is confirmed only after its claim. The
+     * others may then roll it back while its node is away.
+     */
+    boolean isRevocable(TransactionHead head, List<DeferredOperation> operations) {
+        boolean onlySends =
+                !operations.isEmpty() && operations.stream().allMatch(OperationRunner::isSend);
+        return !head.isBranch()
+                && head.acknowledgements() > 0
+                && operations.stream().noneMatch(EarlyOperations::isMarked)
+                && (onlySends || cluster.standing().quorum().isSeated());
+    }
+
     boolean isLeader() {
         return registry.decider().equals(Optional.of(cluster.self()));
     }
@@ -189,7 +210,7 @@ final class Deposits implements AutoCloseable {
                 new DepositKeeper.Claim(id.toString(), self(), decision, Optional.empty()));
     }
 
-    /** Becomes the holder, if that is still a node which is lost for good. */
+    /** Becomes the holder, if that is still a node which is away or forgotten. */
     Optional<Deposit> succeed(Ulid id, String lost) {
         return ask(
                 DepositKeeper.CLAIM,

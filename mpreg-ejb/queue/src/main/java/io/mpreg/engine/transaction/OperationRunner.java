@@ -282,7 +282,7 @@ final class OperationRunner {
         return routed.strategySet() ? routed.strategy() : queues.strategy();
     }
 
-    private QueueMessage message(String queue, DeferredOperation operation) {
+    QueueMessage message(String queue, DeferredOperation operation) {
         if (operation instanceof DeferredOperation.Publish publish) {
             return targets.copy(queue, publish.publication());
         }

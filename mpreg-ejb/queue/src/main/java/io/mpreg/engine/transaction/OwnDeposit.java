@@ -37,7 +37,7 @@ final class OwnDeposit {
     private boolean inherited;
 
     /** The messages that must have left this node's disk before the deposit goes. */
-    private Set<Ulid> messages = Set.of();
+    private volatile Set<Ulid> messages = Set.of();
 
     OwnDeposit(Ulid id, TransactionServices services) {
         this.id = id;
@@ -133,6 +133,10 @@ final class OwnDeposit {
         if (needsClaim()) {
             stage = Stage.CLAIMED;
         }
+    }
+
+    boolean awaitsMessages() {
+        return stage == Stage.CLAIMED && !messages.isEmpty();
     }
 
     void sending(Stream<DeferredSends.Reservation> sends) {

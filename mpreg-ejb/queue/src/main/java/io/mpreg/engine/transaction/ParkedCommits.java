@@ -8,8 +8,10 @@ import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.engine.topic.QueueKind;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +32,11 @@ final class ParkedCommits {
     private final TransactionServices services;
 
     /** A message in the form in which it waits for a queue. */
-    record Copy(String queue, QueueMessage message) {}
+    record Copy(String queue, QueueMessage message) {
+        Ulid id() {
+            return message.messageId().orElseThrow();
+        }
+    }
 
     private ParkedCommits(
             Ulid id, List<byte[]> notes, Set<Ulid> messages, TransactionServices services) {
@@ -136,6 +142,44 @@ final class ParkedCommits {
                         new TransactionWork(sends, List.of()));
         notes.addAll(0, TransactionNotes.head(head, List.of(), false));
         return new ParkedCommits(id, notes, forms.keySet(), services);
+    }
+
+    /**
+     * Returns the part of a deposit that is still parked here, unless that is all or nothing. The
+     * replicas forget the messages that have left, so a takeover must not repeat those.
+     */
+    static Optional<ParkedCommits> rest(List<byte[]> notes, TransactionServices services) {
+        TransactionHead head = TransactionNotes.readHead(ByteBuffer.wrap(notes.get(0)));
+        List<TransactionNotes.Prepared> operations = TransactionNotes.operations(notes).toList();
+        List<Copy> all = new ArrayList<>();
+        for (TransactionNotes.Prepared note : operations) {
+            for (String queue : note.queues()) {
+                all.add(new Copy(queue, services.runner().message(queue, note.operation())));
+            }
+        }
+        Map<String, Set<Ulid>> waiting = new HashMap<>();
+        all.forEach(
+                copy -> waiting.computeIfAbsent(copy.queue, any -> new HashSet<>()).add(copy.id()));
+        waiting.replaceAll(services.store()::waiting);
+        List<Copy> left =
+                all.stream()
+                        .filter(
+                                copy ->
+                                        waiting.getOrDefault(copy.queue, Set.of())
+                                                .contains(copy.id()))
+                        .toList();
+        boolean unchanged =
+                left.size() == all.size()
+                        && operations.stream()
+                                .allMatch(note -> OperationRunner.isSend(note.operation()));
+        if (unchanged
+                || left.isEmpty()
+                || !left.stream().allMatch(copy -> QueueKind.of(copy.queue).isShared())) {
+            return Optional.empty();
+        }
+        // The new id sorts before those of later commits in the same millisecond.
+        Ulid id = new Ulid(head.id().high() - 2, head.id().low());
+        return Optional.of(of(id, head.sender(), head.since(), head.node(), left, services));
     }
 
     /** Deposits the messages unless they have left, and returns the failure that needs a retry. */

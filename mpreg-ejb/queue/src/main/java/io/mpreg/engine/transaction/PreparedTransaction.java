@@ -175,7 +175,7 @@ final class PreparedTransaction {
                 : heuristic && isThrough() && !deposit.isOpen();
     }
 
-    private boolean isThrough() {
+    boolean isThrough() {
         return (state == State.COMMITTED || state == State.ROLLED_BACK) && deliveries.isSettled();
     }
 
@@ -454,7 +454,7 @@ final class PreparedTransaction {
                 }
                 storeDecision(age);
             } catch (MpregException e) {
-                if (unnoted) {
+                if (unnoted || isRevocable()) {
                     commitTried =
                             triedBefore
                                     || deposit.isOpen()
@@ -487,6 +487,14 @@ final class PreparedTransaction {
         return delay;
     }
 
+    private boolean isRevocable() {
+        return state == State.PREPARING
+                && deposit.needsClaim()
+                && services.deposits()
+                        .orElseThrow()
+                        .isRevocable(head.orElseThrow(), operations.list());
+    }
+
     private void decide() {
         if (state != State.DECIDED) {
             storeStep(Step.COMMITTED);
@@ -516,6 +524,11 @@ final class PreparedTransaction {
             deposit.sending(operations.sends());
             if (recovered) {
                 operations.sends().forEach(send -> send.repeats(head.orElseThrow().node()));
+            } else if (services.deposits().orElseThrow().failsOver()) {
+                operations
+                        .sends()
+                        .filter(send -> services.store().isReplicated(send.name()))
+                        .forEach(send -> send.deposited(services.members().self()));
             }
         }
         if (head.isEmpty() || isBranch()) {

@@ -5,6 +5,8 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.transaction.BranchState;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.EarlyOperations;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.spi.StoredNote;
@@ -12,6 +14,8 @@ import java.lang.System.Logger;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,14 +30,23 @@ import java.util.stream.Stream;
 
 /**
  * Goes on with the deposited transactions of other nodes. Any node decides a branch whose node is
- * away. One that is decided waits for its holder, which may have begun to carry it out, until that
- * is forgotten or returns without it.
+ * away. The registry's leader finishes the transactions of an absent holder, as far as both may do
+ * that without a duplicate. The others wait until the holder is forgotten or returns.
  *
  * <p><b>Threads.</b> Thread-safe. Every method blocks.
  */
 final class Takeovers {
     private static final Logger LOG = System.getLogger(Takeovers.class.getName());
     private static final Duration REVIEW = Duration.ofSeconds(1);
+
+    /** The reviews for which a holder must have been away. */
+    private static final int ABSENT_REVIEWS = 2;
+
+    /** Half of the sends of a node that replicas remember, so that they recognise each repeat. */
+    private static final int MAX_REPEATS = 16_384;
+
+    /** The parts of a deposit that may be written again for each review. */
+    private static final int PARTS_PER_REVIEW = 8;
 
     private final Cluster cluster;
     private final TransactionTable table;
@@ -51,6 +64,20 @@ final class Takeovers {
 
     /** The deposits that the last review has seen. Most have ended by the next. */
     private Set<Ulid> seen = Set.of();
+
+    private final Map<String, Absence> absences = new HashMap<>();
+    private long reviews;
+
+    /** One absence of a node. */
+    private static final class Absence {
+        int reviews;
+
+        /** The messages that this node has sent in its place. */
+        int repeats;
+
+        /** Its deposits that no other node may finish. */
+        final Set<Ulid> waiting = new HashSet<>();
+    }
 
     Takeovers(
             Cluster cluster,
@@ -159,6 +186,10 @@ final class Takeovers {
         if (!deposits.hasLeader()) {
             return;
         }
+        reviews++;
+        Set<String> away = cluster.standing().away();
+        absences.keySet().retainAll(away);
+        away.forEach(node -> absences.computeIfAbsent(node, any -> new Absence()).reviews++);
         depositAll(false);
         services.store().inherited().forEach(queue -> attempt(() -> inherited.deposit(queue)));
         Map<Ulid, Deposit> known = deposits.known();
@@ -191,7 +222,8 @@ final class Takeovers {
     private boolean isOrphan(Ulid id, Deposit deposit) {
         return deposit.holder().equals(self)
                 ? table.find(id).isEmpty()
-                : !cluster.standing().nodes().contains(deposit.holder());
+                : absences.containsKey(deposit.holder())
+                        || !cluster.standing().nodes().contains(deposit.holder());
     }
 
     private void review(Ulid id, Deposit deposit) {
@@ -207,6 +239,26 @@ final class Takeovers {
             }
             return;
         }
+        Absence absence = absences.get(deposit.holder());
+        if (absence != null
+                && absence.reviews >= ABSENT_REVIEWS
+                && !absence.waiting.contains(id)
+                && deposit.isWhole()
+                && deposits.isLeader()
+                && deposits.failsOver()
+                && deposits.notes(id, deposit)
+                        .filter(notes -> relieve(id, deposit, notes, absence))
+                        .isPresent()) {
+            adopt(id);
+            return;
+        }
+        if (deposit.decision() == Deposit.Decision.COMMIT
+                && !deposit.holder().equals(self)
+                && deposit.keepers().contains(self)) {
+            // Another node has sent messages that may be parked here too. If those waited for room,
+            // the replicas could forget that they have had them.
+            services.store().forceCommits();
+        }
         for (String keeper : deposit.keepers()) {
             if (!nodes.contains(keeper)) {
                 var unused = deposits.release(id, keeper);
@@ -216,13 +268,73 @@ final class Takeovers {
         Set<Ulid> messages = parked.get(id);
         if (own != null) {
             follow(own, deposit);
+            if (own.isThrough()
+                    && !own.isAdopted()
+                    && own.deposit.awaitsMessages()
+                    && depositRest(id, deposit)) {
+                synchronized (own) {
+                    own.deposit.sending(Stream.empty());
+                }
+                table.conclude(own);
+            }
         } else if (messages != null) {
-            if (!isAnyParked(messages)) {
+            if (!isAnyParked(messages) || depositRest(id, deposit)) {
                 var unused = deposits.release(id, self);
             }
         } else if (deposit.keepers().contains(self)) {
             adopt(id);
         }
+    }
+
+    /**
+     * Asks to become the holder in the place of an absent one, and returns whether it has asked.
+     * That node may still run. Replicas recognise a repeated message, and a workflow has its id,
+     * but a queue without replicas or a live subscriber could get a message twice.
+     */
+    private boolean relieve(Ulid id, Deposit deposit, List<byte[]> notes, Absence absence) {
+        List<TransactionNotes.Prepared> prepared = TransactionNotes.operations(notes).toList();
+        List<DeferredOperation> operations =
+                prepared.stream().map(TransactionNotes.Prepared::operation).toList();
+        if (!deposit.isDecided()) {
+            return deposits.isRevocable(
+                            TransactionNotes.readHead(ByteBuffer.wrap(notes.get(0))), operations)
+                    && deposits.claim(id, Deposit.Decision.ROLLBACK).isPresent();
+        }
+        if (deposit.decision() == Deposit.Decision.COMMIT) {
+            List<String> queues =
+                    prepared.stream().flatMap(note -> note.queues().stream()).toList();
+            absence.repeats += queues.size();
+            if (absence.repeats > MAX_REPEATS
+                    || !queues.stream().allMatch(services.store()::isReplicated)
+                    || operations.stream()
+                            .anyMatch(
+                                    one ->
+                                            one instanceof DeferredOperation.Publish
+                                                    || EarlyOperations.isMarked(one))) {
+                absence.waiting.add(id);
+                LOG.log(
+                        Logger.Level.WARNING,
+                        "MPREG-1503: committed transaction {0} waits for node ''{1}'', because another node could repeat a part of it; start that node, or run ''mpreg node forget''",
+                        id,
+                        deposit.holder());
+                return false;
+            }
+        }
+        return deposits.succeed(id, deposit.holder()).isPresent();
+    }
+
+    /** Returns whether a smaller deposit now has all that is left to do of an own commit. */
+    private boolean depositRest(Ulid id, Deposit deposit) {
+        return deposit.holder().equals(self)
+                && deposit.decision() == Deposit.Decision.COMMIT
+                && deposit.isWhole()
+                && deposits.failsOver()
+                && reviews % (1 + deposit.parts() / PARTS_PER_REVIEW) == 0
+                && services.store().inherited().isEmpty()
+                && deposits.notes(id, deposit)
+                        .flatMap(notes -> ParkedCommits.rest(notes, services))
+                        .filter(rest -> rest.deposit().isEmpty())
+                        .isPresent();
     }
 
     private void follow(PreparedTransaction own, Deposit deposit) {

@@ -78,6 +78,20 @@ class PairWorkflowsTest extends ClusterFixture {
     }
 
     @ParameterizedTest
+    @CsvSource({"a, b", "b, a"})
+    void aKeptSignalReachesAWorkflowThatTheSurvivorStarts(String lost, String survivor) {
+        form("auto");
+        lab.blocking(() -> rpc(lost).signal("later", "paid", 1));
+        lab.cutPower(lost);
+        lab.pass(6_000);
+
+        order(survivor, "later");
+        lab.pass(10_000);
+
+        assertThat(state(survivor, "later")).isEqualTo(WorkflowState.SUCCEEDED);
+    }
+
+    @ParameterizedTest
     @CsvSource({"a, b, auto, true", "b, a, auto, false", "a, b, 1, true", "b, a, 1, true"})
     void onlyTheWinnerOfACutRunsANewId(String loser, String winner, String replicas, boolean used) {
         form(replicas);

@@ -323,7 +323,7 @@ final class ParkedMessages implements SendForwarder.Route {
         if (owner == null) {
             return CompletableFuture.completedFuture(List.of(SendOutcome.NOT_TAKEN));
         }
-        // A commit that stays parked has a deposit. If the cluster has forgotten this node for a
+        // A commit that stays parked has a deposit. If this node has been away for a
         // while, another one has sent those messages in its name.
         long deposited =
                 location.replicated()

@@ -82,4 +82,12 @@ public interface ParkedSends {
      * a moment.
      */
     default void handOver() {}
+
+    /** Lets the messages of commits enter their replicated queues, even full ones. */
+    default void forceCommits() {}
+
+    /** Returns those of some messages that wait here for a queue that is or may be replicated. */
+    default Set<Ulid> waiting(String target, Set<Ulid> messages) {
+        return Set.of();
+    }
 }

@@ -85,13 +85,18 @@ public final class Parking implements ParkedSends {
      * Returns the send of a commit in the form in which a parking queue stores it.
      *
      * @param firstSender the node that may have sent it already
+     * @param repeat false if it is a first attempt, which waits for room
      * @param admitted true if even a full queue takes it
      * @param since the start of its transaction; 0 for the row of an outbox, which needs no deposit
      */
     public static QueueSend wrap(
-            QueueSend send, Optional<String> firstSender, boolean admitted, long since) {
+            QueueSend send,
+            Optional<String> firstSender,
+            boolean repeat,
+            boolean admitted,
+            long since) {
         return wrap(
-                new SendBatch.Item(send, firstSender.isPresent(), firstSender, admitted),
+                new SendBatch.Item(send, repeat, firstSender, admitted),
                 Headers.of(COMMIT, Long.toString(since)));
     }
 
@@ -190,6 +195,24 @@ public final class Parking implements ParkedSends {
                     }
                 });
         return found;
+    }
+
+    @Override
+    public Set<Ulid> waiting(String target, Set<Ulid> messages) {
+        ParkedMessages parked = byTarget.get(target);
+        return parked == null || !mayBeReplicated(target)
+                ? Set.of()
+                : parked.queue.call(state -> QueueContents.refs(state, messages)).keySet();
+    }
+
+    @Override
+    public void forceCommits() {
+        byTarget.forEach(
+                (target, parked) -> {
+                    if (parked.hasCommitAhead() && mayBeReplicated(target)) {
+                        parked.force();
+                    }
+                });
     }
 
     private boolean mayBeReplicated(String target) {
