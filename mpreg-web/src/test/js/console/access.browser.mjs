@@ -1,7 +1,7 @@
 // Rules, limits and blocks in the console.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { dialog, MARKUP, page, photograph, press, row, see, visit } from "./browser.mjs";
+import { dialog, gone, MARKUP, page, photograph, press, row, see, visit } from "./browser.mjs";
 
 async function submit(verb, values, within = page) {
   await press(`${verb}…`, within);
@@ -11,7 +11,7 @@ async function submit(verb, values, within = page) {
 
 async function undo(verb, text) {
   await submit(verb, {}, row(text));
-  await row(text).waitFor({ state: "detached" });
+  await gone(row(text));
 }
 
 test("rules, limits and blocks are made and lifted, and a lockout is refused", async () => {

@@ -1,7 +1,7 @@
 // The monitors and the outbox that an application reports.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { dialog, MARKUP, page, photograph, press, row, see, visit } from "./browser.mjs";
+import { dialog, gone, MARKUP, page, photograph, press, row, see, visit } from "./browser.mjs";
 
 const ID = "01JABCDEFGHJKMNPQRSTVWXYZ0";
 const outbox = {
@@ -53,7 +53,7 @@ test("an undecided transaction shows its messages before it is decided", async (
   await press("Roll back…", row(ID));
   await dialog.getByRole("textbox").fill("rollback");
   await press("Roll back", dialog);
-  await row(ID).waitFor({ state: "detached" });
+  await gone(row(ID));
 });
 
 test("a receiver shows its class, method and state", async (context) => {

@@ -26,6 +26,7 @@ export const ADMINISTRATOR = { httpCredentials: { username, password, send: "alw
 export const page = await open(ADMINISTRATOR);
 export const dialog = page.getByRole("dialog");
 export const see = (text, within = page) => within.getByText(text).filter({ visible: true }).first().waitFor();
+export const gone = (elements) => elements.first().waitFor({ state: "detached" });
 export const press = (name, within = page) => within.getByRole("button", { name, exact: true }).first().click();
 export const row = (text) => page.getByRole("row").filter({ hasText: text });
 

@@ -1,7 +1,7 @@
 // The axes of a curve, and its values under the pointer and at the arrow keys.
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
-import { page, photograph, see, visit } from "./browser.mjs";
+import { gone, page, photograph, see, visit } from "./browser.mjs";
 
 const OVERVIEW = "**/api/v1/overview";
 const endsAt = new Date("2026-01-31T14:30:00");
@@ -38,7 +38,7 @@ describe("a curve", () => {
     await plot("acknowledged").hover();
     await see(/^0\/s at 14:29:50$/);
     await page.getByRole("heading").first().hover();
-    await page.locator(".reading").first().waitFor({ state: "detached" });
+    await gone(page.locator(".reading"));
   });
 
   test("is read by keys, which stop at its ends", async () => {

@@ -1,7 +1,7 @@
 // An operator finishes stuck workflows, one by one and by their kind.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { dialog, MARKUP, page, photograph, press, row, see, visit } from "./browser.mjs";
+import { dialog, gone, MARKUP, page, photograph, press, row, see, visit } from "./browser.mjs";
 
 async function submit(markup) {
   const { request } = await import("/mpreg/console/api.js");
@@ -64,6 +64,6 @@ test("a cancelled workflow shows what stays done, and one verdict ends all of it
   await see("2 done, 0 refused", dialog);
   await press("Close", dialog);
   await press("broken 1");
-  await row("refund-2").waitFor({ state: "detached" });
+  await gone(row("refund-2"));
   await see("broken", row("refund-3"));
 });

@@ -1,6 +1,6 @@
 // A queue that one failing message blocks is explained, searched and freed.
 import { test } from "node:test";
-import { dialog, MARKUP, page, photograph, press, row, see, visit } from "./browser.mjs";
+import { dialog, gone, MARKUP, page, photograph, press, row, see, visit } from "./browser.mjs";
 
 async function block(markup) {
   const { connect, ticket } = await import("/mpreg/mpreg.js");
@@ -26,7 +26,7 @@ test("a blocked queue says why, and its messages are edited, moved, found and re
   await dialog.getByLabel("Payload").fill('{"order":4711,"vat":"DE-77"}');
   await dialog.getByLabel("Headers").fill("mended=yes");
   await press("Edit", dialog);
-  await dialog.waitFor({ state: "detached" });
+  await gone(dialog);
   await press("Move all ready…");
   await dialog.getByLabel("Target queue").fill("blocked.spare");
   await press("Move all ready", dialog);

@@ -1,7 +1,7 @@
 // Creating, binding and replicating a queue, and the Cluster page.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { dialog, MARKUP, page, photograph, press, row, see, visit } from "./browser.mjs";
+import { dialog, gone, MARKUP, page, photograph, press, row, see, visit } from "./browser.mjs";
 
 test("a queue is created, configured, bound and unbound", async () => {
   await visit("queues");
@@ -21,7 +21,7 @@ test("a queue is created, configured, bound and unbound", async () => {
   await see("bound to made.#");
   await press("Unbind…");
   await press("Unbind", dialog);
-  await page.getByText("bound to made.#").waitFor({ state: "detached" });
+  await gone(page.getByText("bound to made.#"));
   await press("Replicas…");
   await dialog.getByRole("combobox").selectOption("3");
   await press("Replicas", dialog);
@@ -30,7 +30,7 @@ test("a queue is created, configured, bound and unbound", async () => {
   await press("Delete…");
   await dialog.getByRole("textbox").fill("eu/made");
   await press("Delete", dialog);
-  await dialog.waitFor({ state: "detached" });
+  await gone(dialog);
 });
 
 test("a dialog stays open until its page is left", async () => {
@@ -44,7 +44,7 @@ test("a dialog stays open until its page is left", async () => {
   await page.getByRole("row").first().waitFor();
   assert.equal(await dialog.count(), 1);
   await visit("schedules");
-  await dialog.waitFor({ state: "detached" });
+  await gone(dialog);
 });
 
 test("a node shows its heap, and the only node cannot drain", async () => {
@@ -114,7 +114,7 @@ test("a cluster shows its groups, and its nodes are drained, replaced and forgot
   }
   await press("Resume…", node("n2"));
   await press("Resume", dialog);
-  await dialog.waitFor({ state: "detached" });
+  await gone(dialog);
   assert.ok(asked.includes("DELETE nodes/n2/drain"));
 });
 

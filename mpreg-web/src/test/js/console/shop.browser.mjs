@@ -1,7 +1,21 @@
 // The pages and actions of the console on a node that runs a small shop.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ADMINISTRATOR, dialog, MARKUP, open, origin, page, photograph, press, row, see, viewerAuthorization, visit } from "./browser.mjs";
+import {
+  ADMINISTRATOR,
+  dialog,
+  gone,
+  MARKUP,
+  open,
+  origin,
+  page,
+  photograph,
+  press,
+  row,
+  see,
+  viewerAuthorization,
+  visit,
+} from "./browser.mjs";
 
 /* Runs in the page: a small shop with dead letters, a stream, a graph that keeps running, a cache, and nightly work. */
 async function fillNode(markup) {
@@ -86,7 +100,7 @@ for (const [name, address, expected] of [
   test(`the page ${name} fits a phone in the dark and a desktop in the light`, async () => {
     await visit(address);
     await see(expected);
-    await page.locator("[aria-busy=true]").first().waitFor({ state: "detached" });
+    await gone(page.locator("[aria-busy=true]"));
     assert.deepEqual(await page.getByText(/MPREG-\d|undefined|NaN|\[object/).allTextContents(), []);
     await photograph(name);
   });
@@ -96,7 +110,7 @@ test("the keyboard reaches pages and the search, and the filter is in the addres
   await page.keyboard.type("gq");
   await see("invoices", row("invoices"));
   await page.getByLabel("Filter queues").fill("mai");
-  await row("invoices").waitFor({ state: "detached" });
+  await gone(row("invoices"));
   assert.match(page.url(), /filter=mai$/);
   await page.getByLabel("Filter queues").blur();
   await page.keyboard.type("/stock\n");
@@ -112,7 +126,7 @@ test("browsers keep no script beyond an upgrade", async () => {
 test("a viewer sees figures and no actions", async () => {
   const viewer = await open({ extraHTTPHeaders: { Authorization: viewerAuthorization } }, "queues/invoices");
   await see("5 dead letters", viewer);
-  await viewer.locator("[aria-busy=true]").first().waitFor({ state: "detached" });
+  await gone(viewer.locator("[aria-busy=true]"));
   assert.equal(await viewer.getByRole("button", { name: "…" }).count(), 0);
   await viewer.goto(`${origin}/mpreg/#/locks`);
   await see("eu/import", viewer);
@@ -140,7 +154,7 @@ test("dead letters are read, mended, redriven and moved by cause", async () => {
   await press("Redrive");
   await see("3 of 3: done");
   await press("Close");
-  await row("no VAT number").waitFor({ state: "detached" });
+  await gone(row("no VAT number"));
   await see("3 ready");
   const mended = await page.evaluate(() => fetch("api/v1/queues/invoices/messages?state=ready&filter=FR-12").then((reply) => reply.json()));
   assert.equal(mended.items.length, 1);
@@ -216,7 +230,7 @@ test("a group is moved, and deleted only with its name", async () => {
   await see("Type audit to confirm.", dialog.getByRole("status"));
   await dialog.getByRole("textbox").fill("audit");
   await press("Delete");
-  await row("audit").waitFor({ state: "detached" });
+  await gone(row("audit"));
   await press("Configure…");
   await page.getByLabel("retainMs").fill("3600000");
   await press("Configure");
@@ -226,7 +240,7 @@ test("a group is moved, and deleted only with its name", async () => {
 test("a schedule is created, run, paused, and removed only with its name", async () => {
   await visit("schedules");
   await page.getByLabel("only no longer declared").check();
-  await row("nightly").waitFor({ state: "detached" });
+  await gone(row("nightly"));
   await see("cleanup");
   await press("Create…");
   await dialog.getByLabel("Name").fill("eu/report");
@@ -310,7 +324,7 @@ test("a compensation that keeps failing is listed as stuck, retried, and given u
     while (!(await workflow.status()).stuck) await workflow.retry();
   }, MARKUP);
   await press("stuck 1");
-  await row("import").waitFor({ state: "detached" });
+  await gone(row("import"));
   await page.getByRole("link", { name: "order-18" }).click();
   await see("Stuck at undoing charge");
   await see(MARKUP, row("cards.refund"));
