@@ -127,9 +127,9 @@ class StoredThingsTest {
                         LINK_QUEUE));
         for (String n : List.of("3", PAIR)) {
             all.add(column("stop with hand-over", n, lab -> lab.leave("a")));
-            all.add(column("killed", n, lab -> lab.cutPower("a")));
             all.add(column("drain and forget", n, lab -> retire(lab)));
         }
+        all.add(column("killed", PAIR, lab -> lab.cutPower("a")));
         all.add(
                 column(
                         "more replicas, then lost for good",

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Node a is cut off or paused with unfinished commits, and nobody forgets it. */
@@ -84,9 +82,9 @@ class AbsentHolderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
-    void theOthersSendItsParkedMessagesAndRepeatNothingElse(boolean pair, boolean paused) {
-        form(pair);
+    @ValueSource(booleans = {true, false})
+    void theOthersSendItsParkedMessagesAndRepeatNothingElse(boolean paused) {
+        form(true);
         lab.create("b", "single", 1);
         List<Object> heard = new ArrayList<>();
         lab.at("b").topics().subscribe("news", Integer.class, heard::add);
@@ -177,18 +175,14 @@ class AbsentHolderTest {
     }
 
     @Test
-    void oneOfThreeYieldsItsParkedOutboxRowAndServesItsOwnQueue() {
+    void withoutAWitnessItsParkedMessagesWaitForItAndForRoom() {
         form(false);
-        lab.create("a", "single", 1);
-        DeferredOperation parked = send("full", "2");
-        var outbox = lab.at("a").transactions();
-        assertThat(outbox.deliver(List.of(send("full", "1"), parked)).get(parked.id()).details())
-                .doesNotContainKey("yields");
+        park();
         lab.isolate("a");
+        lab.pass(15_000);
+        assertThat(lab.waiting("b", "full")).containsExactly("1");
 
-        Map<Ulid, MpregException> refused = outbox.deliver(List.of(parked, send("single", "s")));
-
-        assertThat(refused).containsOnlyKeys(parked.id());
-        assertThat(refused.get(parked.id()).details()).containsEntry("yields", true);
+        lab.heal();
+        assertEachArrivesOnce();
     }
 }

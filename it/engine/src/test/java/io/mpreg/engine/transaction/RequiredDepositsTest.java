@@ -96,9 +96,9 @@ class RequiredDepositsTest {
         lab.wipe("a");
         lab.pass(8_000);
         lab.launch("a");
+        lab.at("b").queues().purge("out");
 
-        lab.eventually(
-                () -> assertThat(lab.waiting("b", "out")).containsExactly("direct", "parked"));
+        lab.eventually(() -> assertThat(lab.waiting("b", "out")).containsExactly("parked"));
     }
 
     @Test

@@ -10,7 +10,6 @@ import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.queue.DeferredSends;
@@ -118,9 +117,12 @@ final class Deposits implements AutoCloseable {
         return startedEmpty;
     }
 
-    /** Returns whether all nodes expect their deposits to be taken over while they are away. */
+    /**
+     * Returns whether deposits are taken over while their node is away. That can overfill a queue,
+     * so it needs a witness.
+     */
     boolean failsOver() {
-        return cluster.releaseGate().hasReached(ReleaseLevel.V0_5);
+        return cluster.standing().quorum().isSeated();
     }
 
     /**
@@ -128,12 +130,10 @@ final class Deposits implements AutoCloseable {
      * others may then roll it back while its node is away.
      */
     boolean isRevocable(TransactionHead head, List<DeferredOperation> operations) {
-        boolean onlySends =
-                !operations.isEmpty() && operations.stream().allMatch(OperationRunner::isSend);
         return !head.isBranch()
                 && head.acknowledgements() > 0
                 && operations.stream().noneMatch(EarlyOperations::isMarked)
-                && (onlySends || cluster.standing().quorum().isSeated());
+                && failsOver();
     }
 
     boolean isLeader() {

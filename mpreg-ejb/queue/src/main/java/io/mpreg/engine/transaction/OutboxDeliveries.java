@@ -94,13 +94,6 @@ final class OutboxDeliveries {
                 unclaim(batch.keySet());
             }
         }
-        if (members.mayBeOutvoted()) {
-            refusals.byId.replaceAll(
-                    (id, refusal) ->
-                            Boolean.TRUE.equals(refusal.details().get("uncertain"))
-                                    ? marked(refusal, "yields")
-                                    : refusal);
-        }
         return refusals.byId;
     }
 
@@ -115,7 +108,7 @@ final class OutboxDeliveries {
             Refusals refusals) {
         Set<String> undeclared = early.undeclared(sender.application());
         boolean guaranteed = OperationRunner.hasGuaranteed(operations);
-        boolean yields = members.mayBeOutvoted() && members.isSeated();
+        boolean yields = members.mayBeOutvoted();
         for (DeferredOperation one : operations) {
             boolean stored =
                     ids.contains(one.id())
@@ -321,12 +314,8 @@ final class OutboxDeliveries {
             return refusal;
         }
         unfinished.put(one.operation().id(), one.progress());
-        return marked(refusal, "uncertain");
-    }
-
-    private static MpregException marked(MpregException refusal, String detail) {
         Map<String, Object> details = new HashMap<>(refusal.details());
-        details.put(detail, true);
+        details.put("uncertain", true);
         return MpregException.of(
                 refusal.code(), String.valueOf(refusal.getMessage()), details, refusal);
     }

@@ -30,8 +30,9 @@ import java.util.stream.Stream;
 
 /**
  * Goes on with the deposited transactions of other nodes. Any node decides a branch whose node is
- * away. The registry's leader finishes the transactions of an absent holder, as far as both may do
- * that without a duplicate. The others wait until the holder is forgotten or returns.
+ * away. With a witness, the registry's leader finishes the transactions of an absent holder, as far
+ * as both may do that without a duplicate. The others wait until the holder is forgotten or
+ * returns.
  *
  * <p><b>Threads.</b> Thread-safe. Every method blocks.
  */
@@ -254,6 +255,7 @@ final class Takeovers {
         }
         if (deposit.decision() == Deposit.Decision.COMMIT
                 && !deposit.holder().equals(self)
+                && deposits.failsOver()
                 && deposit.keepers().contains(self)) {
             // Another node has sent messages that may be parked here too. If those waited for room,
             // the replicas could forget that they have had them.

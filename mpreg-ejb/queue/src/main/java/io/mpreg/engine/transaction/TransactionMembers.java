@@ -34,12 +34,11 @@ final class TransactionMembers {
         return questions.self().node();
     }
 
+    /** Returns whether this node of a pair lacks its majority, which the other may have. */
     boolean mayBeOutvoted() {
-        return cluster.map(Cluster::standing).filter(Standing::mayBeOutvoted).isPresent();
-    }
-
-    boolean isSeated() {
-        return cluster.filter(own -> own.standing().quorum().isSeated()).isPresent();
+        return cluster.map(Cluster::standing)
+                .filter(own -> !own.isCurrent() && own.quorum().isSeated())
+                .isPresent();
     }
 
     <Q, A> MemberAnswers<A> askOthers(MemberQuestion<Q, A> question, Q request) {

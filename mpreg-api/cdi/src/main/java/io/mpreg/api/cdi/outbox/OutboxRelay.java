@@ -230,17 +230,13 @@ final class OutboxRelay {
                     refused.refused(row.operation(), refusal);
                     hold(row.head, refusal);
                 }
-                boolean uncertain = Boolean.TRUE.equals(refusal.details().get("uncertain"));
                 if (Boolean.TRUE.equals(refusal.details().get("yields"))) {
                     // The rows must age, so that a server whose node has the majority takes them
                     // over.
                     parked.clear();
-                    // A node that yields only its parked rows may be the last, and still takes
-                    // others.
-                    if (!uncertain) {
-                        takeoverFrom = millis.getAsLong() + RECOVERY_MS;
-                    }
-                } else if (uncertain && parked.add(row.head.sequence())) {
+                    takeoverFrom = millis.getAsLong() + RECOVERY_MS;
+                } else if (Boolean.TRUE.equals(refusal.details().get("uncertain"))
+                        && parked.add(row.head.sequence())) {
                     newlyParked.add(row.head.sequence());
                 }
             }

@@ -202,29 +202,6 @@ class KeyOrderTest extends OutboxFixture {
     }
 
     @Test
-    void aParkedRowThatItsNodeYieldsIsTakenOver() {
-        MpregException refusal =
-                MpregException.of(
-                        ErrorCode.UNAVAILABLE, "parked", Map.of("uncertain", true, "yields", true));
-        send(there, "q", "k", 1);
-        send(table, "q", "k", 2);
-
-        for (int i = 0; i < 3; i++) {
-            drain(
-                    relayThere,
-                    (sender, batch) ->
-                            batch.stream()
-                                    .collect(
-                                            Collectors.toMap(
-                                                    DeferredOperation::id, any -> refusal)));
-            now.addAndGet(40_000);
-            drain(relay);
-        }
-
-        assertThat(node.delivered).containsExactly("q 1", "q 2");
-    }
-
-    @Test
     void aKeyIsFoundBehindMoreRowsThanAreExamined() {
         writeAtOnce(there, "q", IntStream.range(10, 1010));
         send(there, "q", "k", 1);
