@@ -85,12 +85,12 @@ public final class QueueAdministration {
         if (!permissions.seesQueue(queue)) {
             permissions.authorize(Action.BROWSE, queue);
         }
-        return Optional.ofNullable(served.find(queue))
+        return Optional.ofNullable(served.findAsOwner(queue))
                 .map(found -> new QueueInspector(found).info(placement.node()));
     }
 
     OptionalLong pastConsumers(String queue) {
-        LiveQueue live = served.find(queue);
+        LiveQueue live = served.findAsOwner(queue);
         return live == null ? OptionalLong.empty() : live.call(QueueState::pastConsumers);
     }
 

@@ -32,16 +32,26 @@ public record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication 
         return found == null || found.definition().isInTransit() ? null : found;
     }
 
+    /**
+     * Works like {@link #find}, but throws for a replicated queue that this node does not lead. The
+     * lead can move at any time, also while the queue is pinned.
+     */
+    public @Nullable LiveQueue findAsOwner(String name) {
+        LiveQueue queue = find(name);
+        if (queue == null && replication.exists(name)) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "this node does not lead queue '" + name + "' now; try again");
+        }
+        return queue;
+    }
+
     /** Returns a queue, or throws if it does not run here. */
     public LiveQueue get(String name) {
-        LiveQueue queue = find(name);
+        LiveQueue queue = findAsOwner(name);
         if (queue == null) {
             QueueArguments.check(name);
-            throw replication.exists(name)
-                    ? MpregException.of(
-                            ErrorCode.UNAVAILABLE,
-                            "this node does not lead queue '" + name + "' now; try again")
-                    : MpregRequestException.notFound("queue", name);
+            throw MpregRequestException.notFound("queue", name);
         }
         return queue;
     }
