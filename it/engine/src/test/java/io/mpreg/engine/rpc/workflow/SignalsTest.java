@@ -318,7 +318,8 @@ class SignalsTest extends ClusterFixture {
                         .mapToObj(n -> echo("paid" + n, Ref.signal("paid")))
                         .toArray(Command[]::new));
         signal("b", "later", 5);
-        lab.pass(1_000);
+        // A delivery that was under way when the majority failed has to end first.
+        lab.pass(10_000);
 
         assertThat(steps("later")).containsExactly("0", "1", "2", "3", "4", "5");
         lab.pass(60_000);
