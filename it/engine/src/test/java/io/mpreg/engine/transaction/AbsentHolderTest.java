@@ -1,5 +1,6 @@
 package io.mpreg.engine.transaction;
 
+import static io.mpreg.engine.transaction.Relay.xid;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -10,6 +11,7 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.transaction.BranchId;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionWork;
@@ -48,6 +50,15 @@ class AbsentHolderTest {
 
     private DeferredOperation send(String queue, String text) {
         return deferred.send(queue, QueueMessage.of(text));
+    }
+
+    private BranchId prepare(int number, DeferredOperation... operations) {
+        lab.at("a")
+                .transactions()
+                .branches()
+                .prepare(xid(number), new TransactionWork(List.of(operations), List.of()));
+        lab.pass(10);
+        return xid(number);
     }
 
     private void park(DeferredOperation... more) {
@@ -172,6 +183,31 @@ class AbsentHolderTest {
         assertNothingIsOpen();
         assertThat(lab.waiting("b", "out")).containsExactly("order");
         assertThat(lab.at("b").queues().info("in").orElseThrow().stats().held()).isZero();
+    }
+
+    @Test
+    void aCommitThatMustWaitIsNamedAndNotOvertaken() {
+        form(true);
+        List<BranchId> branches =
+                List.of(
+                        prepare(
+                                1,
+                                send("full", "1"),
+                                send("full", "2"),
+                                deferred.publish(Publication.on("news").payload(1))),
+                        prepare(2, send("full", "3")));
+        branches.forEach(lab.at("a").transactions().branches()::commit);
+        lab.cutPower("a");
+        lab.pass(30_000);
+
+        assertThat(lab.waiting("b", "full")).containsExactly("1");
+        assertThat(lab.at("b").monitor().alerts().toString())
+                .contains("commits_away", "[full]", "mpreg node forget a");
+
+        lab.launch("a");
+        lab.pass(30_000);
+        assertEachArrivesOnce();
+        assertThat(lab.at("b").monitor().alerts().toString()).doesNotContain("commits_away");
     }
 
     @Test

@@ -172,6 +172,13 @@ public enum AlertType {
             300,
             1800,
             "A branch on node '{subject}' has waited {value} for its transaction manager"),
+    /** The time that committed transactions have waited for the absent node of a pair. */
+    COMMITS_AWAY(
+            "node",
+            Unit.SECONDS,
+            1,
+            300,
+            "Committed transactions have waited {value} for node '{subject}'"),
     /** The time that a transaction has held a queue's message. */
     HOLD_AGE(
             "queue",

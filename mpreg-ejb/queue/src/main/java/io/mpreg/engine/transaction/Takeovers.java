@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -49,6 +50,8 @@ final class Takeovers {
     /** The parts of a deposit that may be written again for each review. */
     private static final int PARTS_PER_REVIEW = 8;
 
+    private static final int NAMED_QUEUES = 5;
+
     private final Cluster cluster;
     private final TransactionTable table;
     private final TransactionServices services;
@@ -66,7 +69,7 @@ final class Takeovers {
     /** The deposits that the last review has seen. Most have ended by the next. */
     private Set<Ulid> seen = Set.of();
 
-    private final Map<String, Absence> absences = new HashMap<>();
+    private final Map<String, Absence> absences = new ConcurrentHashMap<>();
     private long reviews;
 
     /** One absence of a node. */
@@ -78,6 +81,12 @@ final class Takeovers {
 
         /** Its deposits that no other node may finish. */
         final Set<Ulid> waiting = new HashSet<>();
+
+        /** The queues of those, in which its later commits must not overtake them. */
+        final Set<String> blocked = new TreeSet<>();
+
+        /** The description of those for an operator; empty without any. */
+        volatile String trouble = "";
     }
 
     Takeovers(
@@ -113,6 +122,14 @@ final class Takeovers {
                         deposit.decision() == Deposit.Decision.COMMIT
                                 ? BranchState.COMMITTED
                                 : BranchState.ROLLED_BACK);
+    }
+
+    /** Describes the committed transactions that wait for an absent node, by its id. */
+    Map<String, String> waiting() {
+        Map<String, String> all = new HashMap<>();
+        absences.forEach((node, absence) -> all.put(node, absence.trouble));
+        all.values().removeIf(String::isEmpty);
+        return all;
     }
 
     /** Returns whether {@link #decide} may find a deposit. */
@@ -307,6 +324,7 @@ final class Takeovers {
                     prepared.stream().flatMap(note -> note.queues().stream()).toList();
             absence.repeats += queues.size();
             if (absence.repeats > MAX_REPEATS
+                    || queues.stream().anyMatch(absence.blocked::contains)
                     || !queues.stream().allMatch(services.store()::isReplicated)
                     || operations.stream()
                             .anyMatch(
@@ -314,9 +332,16 @@ final class Takeovers {
                                             one instanceof DeferredOperation.Publish
                                                     || EarlyOperations.isMarked(one))) {
                 absence.waiting.add(id);
+                absence.blocked.addAll(queues);
+                absence.trouble =
+                        "number: %d, first queues: %s. Start the node, or run 'mpreg node forget %s'"
+                                .formatted(
+                                        absence.waiting.size(),
+                                        absence.blocked.stream().limit(NAMED_QUEUES).toList(),
+                                        deposit.holder());
                 LOG.log(
                         Logger.Level.WARNING,
-                        "MPREG-1503: committed transaction {0} waits for node ''{1}'', because another node could repeat a part of it; start that node, or run ''mpreg node forget''",
+                        "MPREG-1503: committed transaction {0} waits for node ''{1}'', because another node could repeat or reorder a part of it; start that node, or run ''mpreg node forget''",
                         id,
                         deposit.holder());
                 return false;

@@ -146,6 +146,11 @@ public final class TransactionEngine implements AutoCloseable {
         return table.all().flatMap(one -> one.heldBack().stream()).toList();
     }
 
+    /** Describes the committed transactions that wait for the absent partner, by its id. */
+    public Map<String, String> commitsAway() {
+        return takeovers.map(Takeovers::waiting).orElse(Map.of());
+    }
+
     /** Passes each metric to a registry. */
     public void gauges(BiConsumer<String, Supplier<Long>> registry) {
         registry.accept("transactions.open", this::open);
