@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +45,7 @@ public final class StreamChannel
 
     private static final Logger LOG = System.getLogger(StreamChannel.class.getName());
 
-    /** Time that the peer has to answer a close frame. */
+    /** Time that the peer has to answer a close frame, and the container to close. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     /** A read of this size suggests that more data is available. */
@@ -52,6 +53,7 @@ public final class StreamChannel
 
     private final AtomicBoolean closing = new AtomicBoolean();
     private final AtomicBoolean ended = new AtomicBoolean();
+    private final FutureTask<Boolean> releasing = new FutureTask<>(this::closeConnection, true);
     private @Nullable Setup setup;
     private @Nullable WebConnection connection;
     private @Nullable ServletInputStream input;
@@ -355,11 +357,29 @@ public final class StreamChannel
         }
     }
 
+    /*
+     * Liberty cancels its pending read, and waits without a limit for that read's callback, which
+     * may never come. After an interrupt it goes on closing.
+     */
     private void release() {
+        releasing.run();
+        if (releasing.isCancelled()) {
+            Thread.interrupted();
+            LOG.log(
+                    Level.INFO,
+                    "the server did not close a connection within {0} s, and was interrupted",
+                    CLOSE_TIMEOUT.toSeconds());
+        }
+    }
+
+    private void closeConnection() {
+        Future<?> limit = schedule(() -> releasing.cancel(true), CLOSE_TIMEOUT);
         try {
             Objects.requireNonNull(connection).close();
         } catch (Exception e) {
             LOG.log(Level.DEBUG, "the connection was closed already", e);
+        } finally {
+            cancel(limit);
         }
     }
 

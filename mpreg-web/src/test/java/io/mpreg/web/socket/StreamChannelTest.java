@@ -42,6 +42,7 @@ class StreamChannelTest {
     private final StreamChannel link = new StreamChannel();
     private boolean starting;
     private boolean given;
+    private Runnable whileClosing = () -> {};
 
     private void open() {
         ScheduledExecutorService timer =
@@ -49,7 +50,9 @@ class StreamChannelTest {
                         ScheduledExecutorService.class,
                         (method, arguments) -> {
                             due.add((Runnable) arguments[0]);
-                            return fake(ScheduledFuture.class, (called, with) -> false);
+                            return fake(
+                                    ScheduledFuture.class,
+                                    (called, with) -> due.remove((Runnable) arguments[0]));
                         });
         ChannelOptions options =
                 new ChannelOptions("mpreg.v1.bin", true, 24 << 20, Duration.ofSeconds(10));
@@ -192,6 +195,19 @@ class StreamChannelTest {
     }
 
     @Test
+    void interruptsAContainerThatHangsInItsClose() {
+        open();
+        whileClosing =
+                () -> {
+                    List.copyOf(due).forEach(Runnable::run);
+                    events.add("interrupted " + Thread.currentThread().isInterrupted());
+                };
+        link.close(CloseCode.GOING_AWAY, "stopping");
+        assertThat(Thread.interrupted()).as("the stopping thread afterwards").isFalse();
+        assertThat(events).containsExactly("interrupted true");
+    }
+
+    @Test
     void failsOnSendTimeout() {
         open();
         Channel.Sent sent =
@@ -294,6 +310,7 @@ class StreamChannelTest {
 
         @Override
         public void close() {
+            whileClosing.run();
             given = true;
         }
     }
