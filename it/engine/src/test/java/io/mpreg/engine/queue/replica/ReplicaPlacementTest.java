@@ -139,6 +139,32 @@ class ReplicaPlacementTest {
     }
 
     @Test
+    void theChosenLeaderLeadsOnceItHasCaughtUp() {
+        String chosen = placeOnLaggingFollower();
+        lab.network().heal();
+        lab.awaitHealth();
+        assertThat(lab.leader()).isEqualTo(chosen);
+    }
+
+    @Test
+    void theMoveEndsIfTheChosenLeaderDiesFirst() {
+        lab.cutPower(placeOnLaggingFollower());
+        lab.until("the end of the move", 10, () -> lab.group().movingTo().isEmpty());
+    }
+
+    private String placeOnLaggingFollower() {
+        String leader = lab.leader();
+        String chosen = lab.follower();
+        lab.network().cutOneWay(chosen, leader);
+        // This entry is one that the follower cannot confirm.
+        lab.client(leader).replicas().place(QUEUE, List.of("a", "b", "c"), Optional.of(leader));
+        lab.pass(500);
+        lab.client(leader).replicas().place(QUEUE, List.of("a", "b", "c"), Optional.of(chosen));
+        lab.pass(500);
+        return chosen;
+    }
+
+    @Test
     void aPausedServerGivesUpItsLeadershipUntilItResumes() {
         String id = lab.leader();
         lab.node(id).prepareToLeave();

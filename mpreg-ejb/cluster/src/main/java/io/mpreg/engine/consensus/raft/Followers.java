@@ -448,6 +448,17 @@ final class Followers {
                 .sorted(Comparator.comparingLong(member -> -of(member).heard));
     }
 
+    /** Returns whether a node has a voter that could lead once it has caught up. */
+    boolean mayBecomeSuccessor(String name) {
+        return node.remoteVotingMembers().stream()
+                .filter(member -> RaftMember.nodeOf(member).equals(name))
+                .anyMatch(
+                        member ->
+                                process(member).isPresent()
+                                        && isSound(member)
+                                        && !of(member).stopping);
+    }
+
     boolean hasWholeLog(RaftEndpoint member) {
         return of(member).stored == node.lastIndex();
     }

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
  * the learner is current                       remove an unwanted, silent voter, or promote
  * the seat or a proxy is wanted                remove an unwanted voter, or add it
  * a wanted node has no replica                 add a learner there
- * a placement is reached                       hand over to its leader, or end it
+ * a placement is reached                       hand over once its leader is current, or end it
  * </pre>
  */
 final class MembershipRules {
@@ -130,7 +130,9 @@ final class MembershipRules {
                     .anyMatch(voter -> nodeOf(voter).equals(placement.leader()))) {
                 return List.of(placement.leader());
             }
-            place(Placement.NONE);
+            if (!followers.mayBecomeSuccessor(placement.leader())) {
+                place(Placement.NONE);
+            }
         }
         return List.of();
     }
