@@ -10,6 +10,7 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.stream.StreamInfo;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.BranchId;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -123,14 +124,14 @@ class AbsentHolderTest {
     }
 
     /* The replicas remember 32,768 sends of a node. */
-    private void displaceRecentSends() {
+    private void displaceRecentSends(String queue) {
         var queues = lab.at("a").queues();
         for (int i = 0; i < 33; i++) {
             lab.await(
                     CompletableFuture.allOf(
                             Stream.generate(
                                             () ->
-                                                    queues.sendAsync("out", QueueMessage.of(0))
+                                                    queues.sendAsync(queue, QueueMessage.of(0))
                                                             .toCompletableFuture())
                                     .limit(1_000)
                                     .toArray(CompletableFuture<?>[]::new)));
@@ -141,7 +142,7 @@ class AbsentHolderTest {
     void noMessageIsRepeatedAfterTheReplicasHaveForgottenIt() {
         form(true);
         park(send("out", "o"));
-        displaceRecentSends();
+        displaceRecentSends("out");
         lab.isolate("a");
         lab.eventually(() -> assertThat(lab.waiting("b", "full")).containsExactly("1", "2", "3"));
         lab.heal();
@@ -158,6 +159,32 @@ class AbsentHolderTest {
                                 .isZero());
         assertEachArrivesOnce();
         assertThat(lab.at("b").queues().info("out").orElseThrow().stats().depth())
+                .isEqualTo(33_001);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"out", "log"})
+    void aBurstBeforeTheDepositHasShrunkCausesNoDuplicate(String target) {
+        form(true);
+        lab.at("b")
+                .queues()
+                .create(QueueSpec.builder("log").replicas(3).retainBytes(1 << 30).build());
+        lab.at("a")
+                .transactions()
+                .branches()
+                .commit(
+                        prepare(
+                                1,
+                                send("full", "1"),
+                                send("full", "2"),
+                                send("full", "3"),
+                                send(target, "o")));
+        displaceRecentSends(target);
+        lab.cutPower("a");
+        lab.eventually(() -> assertThat(lab.waiting("b", "full")).containsExactly("1", "2", "3"));
+        lab.pass(2_000);
+        var info = lab.at("b").queues().info(target).orElseThrow();
+        assertThat(info.stream().map(StreamInfo::nextOffset).orElse(info.stats().depth()))
                 .isEqualTo(33_001);
     }
 

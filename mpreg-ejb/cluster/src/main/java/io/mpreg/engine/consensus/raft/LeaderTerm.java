@@ -54,6 +54,7 @@ final class LeaderTerm implements Leadership {
     final Followers followers;
     final MembershipRules rules;
     final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final ReplicaHost host;
     private final LibraryNode node;
     private final ReplicaLog log;
     private final ReplicatedMachine machine;
@@ -71,6 +72,7 @@ final class LeaderTerm implements Leadership {
     private boolean ready;
     private boolean transferred;
     private volatile boolean leaving;
+    private volatile boolean witnessed;
 
     /**
      * Whether the others could go on without this disk. If it fills up, its reserve takes the sends
@@ -85,6 +87,8 @@ final class LeaderTerm implements Leadership {
             ReplicatedMachine machine,
             EntryPacer pacer,
             Runnable onReady) {
+        this.host = host;
+        this.witnessed = host.cluster().standing().quorum().isSeated();
         this.pacer = pacer;
         this.node = node;
         this.log = log;
@@ -168,6 +172,7 @@ final class LeaderTerm implements Leadership {
     }
 
     void tick(Placement placement) {
+        witnessed = host.cluster().standing().quorum().isSeated();
         followers.tick();
         if (followers.hasLostMajority()) {
             stepDown();
@@ -338,6 +343,11 @@ final class LeaderTerm implements Leadership {
     @Override
     public boolean hasLease() {
         return !leaving && followers.hasLease();
+    }
+
+    @Override
+    public boolean hasWitness() {
+        return witnessed;
     }
 
     @Override

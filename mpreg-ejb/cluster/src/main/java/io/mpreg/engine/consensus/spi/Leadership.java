@@ -26,6 +26,9 @@ public interface Leadership {
     /** Returns true if no other leader can exist now. */
     boolean hasLease();
 
+    /** Returns whether the cluster is a pair with a witness. */
+    boolean hasWitness();
+
     /** Returns the nodes of the voting replicas, this one first. */
     List<String> nodes();
 

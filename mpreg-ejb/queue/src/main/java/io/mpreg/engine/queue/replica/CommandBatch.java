@@ -62,6 +62,12 @@ final class CommandBatch {
     /** Empties a stream, and raises its next offset. */
     static final int RESTART = 13;
 
+    /**
+     * Adds the following repeats of the entry to {@link DepositedSends}. Only a pair with a witness
+     * writes it.
+     */
+    static final int KEEP_REPEATS = 14;
+
     private static final int FULL_BYTES = 512 << 10;
     private static final int FULL_COMMAND_BYTES = 64 << 10;
 
@@ -82,6 +88,7 @@ final class CommandBatch {
     private String origin = "";
     private long messageBytes;
     private int cursorBytes;
+    private boolean keepsRepeats;
 
     private record CursorKey(int queue, int bit) {}
 
@@ -91,6 +98,13 @@ final class CommandBatch {
 
     void define(byte[] queue) {
         out.octet(DEFINE).sized(queue);
+    }
+
+    void keepRepeats() {
+        if (!keepsRepeats) {
+            keepsRepeats = true;
+            out.octet(KEEP_REPEATS);
+        }
     }
 
     void drop(int queue) {

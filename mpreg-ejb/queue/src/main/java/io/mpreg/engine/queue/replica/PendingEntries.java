@@ -76,7 +76,7 @@ final class PendingEntries {
         Attachment attachment = attachment(message, header, RecordFormats.headLength(header));
         synchronized (this) {
             admit(attachment.size(), message.origin().repeat());
-            CommandBatch batch = batch(false);
+            CommandBatch batch = batchFor(message);
             batch.put(message, origin(message), attachment, progress);
             if (message.mark().isPresent()) {
                 batch.mark(shifted(message.mark().get(), clockOffset));
@@ -95,7 +95,7 @@ final class PendingEntries {
                         : marks.stream().map(mark -> shifted(mark, clockOffset)).toList();
         synchronized (this) {
             admit(attachment.size(), message.origin().repeat());
-            batch(false).append(message, origin(message), attachment, stored, progress);
+            batchFor(message).append(message, origin(message), attachment, stored, progress);
         }
     }
 
@@ -184,6 +184,14 @@ final class PendingEntries {
             }
         }
         progress.failed(deposed);
+    }
+
+    private CommandBatch batchFor(StoredMessage message) {
+        CommandBatch batch = batch(false);
+        if (message.origin().repeat() && leadership.hasWitness()) {
+            batch.keepRepeats();
+        }
+        return batch;
     }
 
     private CommandBatch batch(boolean fresh) {

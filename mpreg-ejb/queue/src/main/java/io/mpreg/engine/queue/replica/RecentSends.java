@@ -4,6 +4,7 @@ import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Arrays;
+import java.util.OptionalLong;
 
 /**
  * The fingerprints of the last messages from one node, by which a repeated send is recognised.
@@ -18,6 +19,7 @@ final class RecentSends {
     private long[] offsets = new long[0];
 
     private long count;
+    private DepositedSends deposited = new DepositedSends();
 
     /** Returns 63 bits that stand for a message in a queue. */
     static long fingerprint(StoredHead head) {
@@ -49,21 +51,30 @@ final class RecentSends {
         }
     }
 
-    /** Returns the slot of a fingerprint; -1 if it is not there. */
-    int find(long fingerprint) {
+    /** Returns the offset with which a message was added or kept; empty if it is not there. */
+    OptionalLong find(long fingerprint) {
         int slot = size() - 1;
         while (slot >= 0 && ring[slot] != fingerprint) {
             slot--;
         }
-        return slot;
+        return slot < 0 ? deposited.find(fingerprint) : OptionalLong.of(offset(slot));
     }
 
-    long offset(int slot) {
+    /** Returns the messages that are kept beyond the window. */
+    DepositedSends deposited() {
+        return deposited;
+    }
+
+    void readDeposited(BinaryReader in) {
+        deposited = DepositedSends.read(in);
+    }
+
+    private long offset(int slot) {
         return slot < offsets.length ? offsets[slot] - 1 : StreamStates.NO_OFFSET;
     }
 
     long heapBytes() {
-        return (long) (size() + offsets.length) * Long.BYTES;
+        return (long) (size() + offsets.length) * Long.BYTES + deposited.heapBytes();
     }
 
     private int size() {

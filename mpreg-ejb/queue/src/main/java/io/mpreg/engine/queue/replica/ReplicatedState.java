@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -32,6 +33,9 @@ final class ReplicatedState {
 
     /** The version that goes on with the streams, and with the offsets of the recent sends. */
     private static final int WITH_STREAMS = 2;
+
+    /** The version that goes on after that with the deposited sends of a pair. */
+    private static final int WITH_DEPOSITED = 3;
 
     /** The limit of sending nodes; the one that has been silent longest goes first. */
     private static final int MAX_ORIGINS = 256;
@@ -105,20 +109,25 @@ final class ReplicatedState {
         AppliedSends sends = new AppliedSends();
         RecentSends origin = null;
         int ordinal = 0;
+        boolean keeps = false;
         for (int code = in.octet(); code != CommandBatch.END; code = in.octet()) {
             switch (code) {
                 case CommandBatch.DEFINE -> define(RecordFormats.queue(in.sized()), changes);
                 case CommandBatch.DROP -> drop((int) in.number(), changes);
                 case CommandBatch.ORIGIN -> origin = origin(in.text());
+                case CommandBatch.KEEP_REPEATS -> keeps = true;
                 case CommandBatch.PUT, CommandBatch.REPEAT -> {
                     int queue = (int) in.number();
                     long fingerprint = in.number();
                     RecentSends recent = Objects.requireNonNull(origin);
-                    if (code == CommandBatch.REPEAT && recent.find(fingerprint) >= 0) {
+                    if (code == CommandBatch.REPEAT && recent.find(fingerprint).isPresent()) {
                         sends.repeated(ordinal);
                     } else if (has(queue)) {
                         recent.add(fingerprint, StreamStates.NO_OFFSET);
                         messages.add(Attachment.ref(index, ordinal), queue);
+                    }
+                    if (keeps && code == CommandBatch.REPEAT && has(queue)) {
+                        recent.deposited().add(fingerprint, StreamStates.NO_OFFSET, time);
                     }
                     ordinal++;
                 }
@@ -127,16 +136,22 @@ final class ReplicatedState {
                     long fingerprint = in.number();
                     List<byte[]> keys = in.list(BinaryReader::sized);
                     RecentSends recent = Objects.requireNonNull(origin);
-                    int slot = code == CommandBatch.APPEND ? -1 : recent.find(fingerprint);
-                    if (slot >= 0) {
+                    OptionalLong known =
+                            code == CommandBatch.APPEND
+                                    ? OptionalLong.empty()
+                                    : recent.find(fingerprint);
+                    if (known.isPresent()) {
                         sends.repeated(ordinal);
-                        sends.offset(ordinal, recent.offset(slot));
+                        sends.offset(ordinal, known.getAsLong());
                     } else if (streams.has(queue)) {
                         long offset =
                                 streams.append(queue, Attachment.ref(index, ordinal), changes);
                         recent.add(fingerprint, offset);
                         sends.offset(ordinal, offset);
                         keys.forEach(key -> mark(RecordFormats.mark(key)));
+                    }
+                    if (keeps && code == CommandBatch.APPEND_REPEAT && streams.has(queue)) {
+                        recent.deposited().add(fingerprint, sends.offset(ordinal), time);
                     }
                     ordinal++;
                 }
@@ -238,12 +253,20 @@ final class ReplicatedState {
                 + streams.heapBytes();
     }
 
+    private int imageVersion() {
+        if (origins.values().stream().anyMatch(recent -> !recent.deposited().isEmpty())) {
+            return WITH_DEPOSITED;
+        }
+        return streams.isEmpty() ? PLAIN : WITH_STREAMS;
+    }
+
     MachineImage toImage() {
+        int version = imageVersion();
         return new MachineImage(
                 messages.refs(),
                 BinaryWriter.record(
                         out -> {
-                            out.octet(streams.isEmpty() ? PLAIN : WITH_STREAMS);
+                            out.octet(version);
                             out.list(
                                     queues.values(),
                                     (queue, to) -> to.sized(RecordFormats.bytes(queue)));
@@ -259,21 +282,24 @@ final class ReplicatedState {
                             out.list(
                                     origins.entrySet(),
                                     (one, to) -> one.getValue().write(to.text(one.getKey())));
-                            if (!streams.isEmpty()) {
+                            if (version >= WITH_STREAMS) {
                                 streams.write(out);
                                 origins.values().forEach(recent -> recent.writeOffsets(out));
+                            }
+                            if (version == WITH_DEPOSITED) {
+                                origins.values().forEach(recent -> recent.deposited().write(out));
                             }
                         }));
     }
 
-    static boolean hasStreams(MachineImage image) {
-        return BinaryReader.record(image.state()).octet() == WITH_STREAMS;
+    static boolean mayHaveStreams(MachineImage image) {
+        return BinaryReader.record(image.state()).octet() >= WITH_STREAMS;
     }
 
     static ReplicatedState of(MachineImage image) {
         BinaryReader in = BinaryReader.record(image.state());
         int version = in.octet();
-        if (version != PLAIN && version != WITH_STREAMS) {
+        if (version < PLAIN || version > WITH_DEPOSITED) {
             throw UnknownFormat.of("snapshot version", version);
         }
         ReplicatedState state = new ReplicatedState();
@@ -292,9 +318,12 @@ final class ReplicatedState {
         for (long i = in.number(); i > 0; i--) {
             state.origins.put(in.text(), RecentSends.read(in));
         }
-        if (version == WITH_STREAMS) {
+        if (version >= WITH_STREAMS) {
             state.streams.read(in);
             state.origins.values().forEach(recent -> recent.readOffsets(in));
+        }
+        if (version == WITH_DEPOSITED) {
+            state.origins.values().forEach(recent -> recent.readDeposited(in));
         }
         return state;
     }

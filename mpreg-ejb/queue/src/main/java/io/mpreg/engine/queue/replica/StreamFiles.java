@@ -271,7 +271,7 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     @Override
     public List<Range> prepare(MachineImage image) {
         List<Integer> present = logs.queues();
-        if (present.isEmpty() && !ReplicatedState.hasStreams(image)) {
+        if (present.isEmpty() && !ReplicatedState.mayHaveStreams(image)) {
             return List.of();
         }
         ReplicatedState offered = ReplicatedState.of(image);
