@@ -51,7 +51,7 @@ final class SingleCopies {
                         "One copy only: "
                                 + single.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
                                 + (single.size() > MAX_NAMED ? " and more" : "")
-                                + ". With mpreg.queue.replicas=auto, durable queues get replicas.");
+                                + ". With mpreg.queue.replicas=auto, the default with a witness, durable queues get replicas in the background.");
     }
 
     /* Each node has some queues for itself, which matter only while they hold something. */

@@ -365,7 +365,7 @@ final class VoteDriver {
                 ? notice(Condition.READY, "")
                 : notice(
                         Condition.CATCHING_UP,
-                        "the database has not answered promptly for 3 s yet");
+                        "it must first have read the database for 3 s without a gap");
     }
 
     private VotePeers.Notice notice(Condition condition, String cause) {
