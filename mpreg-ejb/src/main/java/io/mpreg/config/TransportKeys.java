@@ -69,7 +69,8 @@ final class TransportKeys {
                 origins(preset.origins()),
                 keys.deliberateFlag("mpreg.transport.secured", preset.secured()),
                 keys.flag("mpreg.transport.streams", preset.streams()),
-                keys.flag("mpreg.transport.certificates", preset.certificates()));
+                keys.flag("mpreg.transport.certificates", preset.certificates()),
+                keys.flag("mpreg.transport.cluster-streams", preset.clusterStreams()));
     }
 
     private Set<String> origins(Set<String> preset) {

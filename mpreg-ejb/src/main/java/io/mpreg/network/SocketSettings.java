@@ -21,6 +21,10 @@ import java.util.Set;
  * @param certificates {@code mpreg.transport.certificates}: whether client certificates
  *     authenticate users. On Open Liberty, {@code certificates.xml} sets it. On WildFly the
  *     security domain decides, and {@code secured.cli} sets this key for the TCP port only.
+ * @param clusterStreams {@code mpreg.transport.cluster-streams}: whether MPREG itself writes the
+ *     WebSocket frames for the other nodes of its cluster on Open Liberty, even without {@code
+ *     mpreg.transport.streams}. A stopping Liberty cuts its own WebSockets before the hand-over, so
+ *     without both keys, drain the node first.
  */
 public record SocketSettings(
         int maxFrame,
@@ -28,13 +32,15 @@ public record SocketSettings(
         Set<String> origins,
         boolean secured,
         boolean streams,
-        boolean certificates) {
+        boolean certificates,
+        boolean clusterStreams) {
 
     public SocketSettings {
         origins = Set.copyOf(origins);
     }
 
     public static SocketSettings defaults() {
-        return new SocketSettings(24 << 20, Duration.ofSeconds(10), Set.of(), false, false, false);
+        return new SocketSettings(
+                24 << 20, Duration.ofSeconds(10), Set.of(), false, false, false, true);
     }
 }

@@ -171,7 +171,7 @@ final class EchoNode implements SessionPort, PeerPort, AutoCloseable {
     @Override
     public SocketSettings settings() {
         return new SocketSettings(
-                MAX_FRAME, Duration.ofSeconds(10), Set.of(), secured, false, true);
+                MAX_FRAME, Duration.ofSeconds(10), Set.of(), secured, false, true, true);
     }
 
     @Override

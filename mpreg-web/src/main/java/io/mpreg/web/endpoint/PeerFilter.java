@@ -60,7 +60,8 @@ public class PeerFilter extends HttpFilter {
                     isFabric
                             ? "The nodes of a cluster connect here."
                             : "Other clusters connect here.");
-        } else if (settings.streams() && TakeoverFilter.isLiberty(getServletContext())) {
+        } else if ((settings.streams() || (isFabric && settings.clusterStreams()))
+                && TakeoverFilter.isLiberty(getServletContext())) {
             String host = request.getRemoteAddr();
             User user = Handshake.Notes.of(request).user();
             TakeoverFilter.switchProtocols(request, response, to.subprotocol());

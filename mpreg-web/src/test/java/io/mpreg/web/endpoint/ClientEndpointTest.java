@@ -122,7 +122,8 @@ class ClientEndpointTest {
     private final class SecuredPort implements SessionPort {
         @Override
         public SocketSettings settings() {
-            return new SocketSettings(1024, Duration.ofSeconds(1), Set.of(), true, false, false);
+            return new SocketSettings(
+                    1024, Duration.ofSeconds(1), Set.of(), true, false, false, true);
         }
 
         @Override

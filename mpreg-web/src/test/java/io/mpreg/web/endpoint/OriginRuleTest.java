@@ -13,7 +13,7 @@ class OriginRuleTest {
 
     private static SocketSettings settings(boolean secured, String... origins) {
         return new SocketSettings(
-                1000, Duration.ofSeconds(1), Set.of(origins), secured, true, false);
+                1000, Duration.ofSeconds(1), Set.of(origins), secured, true, false, true);
     }
 
     private static Handshake.Notes from(String origin, String host) {

@@ -54,7 +54,8 @@ class AuthenticationFilterTest {
         status = 200;
         passed = null;
         SocketSettings settings =
-                new SocketSettings(1000, Duration.ofSeconds(1), Set.of(), secured, true, false);
+                new SocketSettings(
+                        1000, Duration.ofSeconds(1), Set.of(), secured, true, false, true);
         new AuthenticationFilter(
                         new Port(settings, listed, causes), new Office(), new Server(groups))
                 .doFilter(request(), response(), (request, r) -> passed = as(request));

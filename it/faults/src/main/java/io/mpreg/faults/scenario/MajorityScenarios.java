@@ -138,15 +138,22 @@ final class MajorityScenarios {
     }
 
     private static void oneOfTwoStops(Stage stage) throws IOException, InterruptedException {
+        stopBeside(stage, stage.first(), stage.last());
+        stage.rig.makeWhole();
+        stopBeside(stage, stage.last(), stage.first());
+    }
+
+    private static void stopBeside(Stage stage, RigNode leaving, RigNode staying)
+            throws IOException, InterruptedException {
         awaitVoters(stage);
-        Feed feed = stage.feed(stage.last(), "orders");
-        stage.publish(stage.last(), feed);
-        stage.rig.stop(stage.last());
-        List<String> voters = registry(stage.first()).texts("voters");
-        expect(voters.equals(List.of(stage.first().id())), "the voters are " + voters);
-        stage.publish(stage.first(), feed);
-        stage.collect(stage.first(), feed.receivers());
-        expectFullService(stage, stage.first(), "new");
+        Feed feed = stage.feed(leaving, "orders-" + leaving.id());
+        stage.publish(leaving, feed);
+        stage.rig.stop(leaving);
+        List<String> voters = registry(staying).texts("voters");
+        expect(voters.equals(List.of(staying.id())), "the voters are " + voters);
+        stage.publish(staying, feed);
+        stage.collect(staying, feed.receivers());
+        expectFullService(stage, staying, "new-" + leaving.id());
     }
 
     /** The survivor serves what exists; its new definitions are provisional until the return. */

@@ -41,6 +41,10 @@ record Scenario(
     /** Returns the servers for the scenario, as near to the wanted ones as it allows. */
     RigPlan plan(RigPlan wanted) {
         RigPlan sized = wanted.withNodes(sizeNear(wanted.nodes()));
+        if (sized.nodes() == 2) {
+            // The test servers are tuned, unlike those of a plain installation.
+            sized = sized.withDefault("mpreg.transport.streams", "false");
+        }
         return federated ? FederationScenarios.linked(sized) : sized;
     }
 
