@@ -2,6 +2,7 @@ package io.mpreg.config;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.config.Configuration;
+import io.mpreg.api.spi.ServerRuntime;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
@@ -68,8 +69,8 @@ public final class ChangedKeys implements AutoCloseable {
             changed.addAll(known.keySet());
             changed.removeIf(key -> Objects.equals(now.get(key), known.get(key)));
             known = now;
-            // Values may be secrets.
-            if (!changed.isEmpty() && !closed) {
+            // Values may be secrets. A stopping Liberty has withdrawn its variables.
+            if (!changed.isEmpty() && !closed && !ServerRuntime.isStopping()) {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "the configuration of {0} has changed, but the node reads its keys only at its start; restart the server or redeploy mpreg.ear",
