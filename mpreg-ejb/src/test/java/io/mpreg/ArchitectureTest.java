@@ -271,7 +271,7 @@ class ArchitectureTest {
                     .areTopLevelClasses()
                     .and()
                     .haveNameNotMatching(
-                            ".*\\.(package-info|Vitals|StorageInUseException|Telemetry)")
+                            ".*\\.(package-info|Vitals|LocalVitals|StorageInUseException|Telemetry)")
                     .should(ArchCondition.from(usesTheContainer()));
 
     @ArchTest

@@ -50,7 +50,7 @@ public class NodeHealth {
                         "mpreg-ready",
                         !vitals.gatesReadiness()
                                 || vitals.find()
-                                        .filter(Vitals::hasJoined)
+                                        .filter(node -> node.whyNotReady().isEmpty())
                                         .filter(Vitals::isStorageUsable)
                                         .isPresent());
     }
@@ -72,6 +72,8 @@ public class NodeHealth {
         HealthReport health = vitals.report();
         response.withData("node", vitals.node().node());
         response.withData("cluster", vitals.node().cluster());
+        vitals.whyNotReady()
+                .ifPresent(why -> response.withData("notReady", why + "; run 'mpreg check'"));
         response.withData("storage", vitals.storage());
         response.withData("status", health.status().name());
         if (!health.shortages().isEmpty()) {

@@ -2,6 +2,7 @@ package io.mpreg.ejb.health;
 
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.monitor.HealthReport;
+import java.util.Optional;
 
 /** The state of a running node, as the health checks need it. */
 public interface Vitals {
@@ -11,11 +12,8 @@ public interface Vitals {
     /** Returns the monitor's health report. */
     HealthReport report();
 
-    /**
-     * Returns whether the node has been current since its start, or serves without that by its
-     * policy.
-     */
-    boolean hasJoined();
+    /** Returns why the node should get no clients, apart from its storage. */
+    Optional<String> whyNotReady();
 
     /** Returns the storage state for display. */
     String storage();

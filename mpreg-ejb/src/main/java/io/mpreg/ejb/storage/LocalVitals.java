@@ -35,8 +35,8 @@ public final class LocalVitals implements Vitals {
     }
 
     @Override
-    public boolean hasJoined() {
-        return local.isReady();
+    public Optional<String> whyNotReady() {
+        return local.whyNotReady();
     }
 
     @Override

@@ -206,6 +206,7 @@ class RestPairTest extends RestFixture {
         launch("b");
         pass(20_000);
         assertThat(nodes.running()).filteredOn(this::isReady).containsExactly("a");
+        assertThat(nodes.node("b").whyNotReady()).contains("only its partner could serve alone");
         nodes.database().repair();
         until(() -> isReady("b"));
     }

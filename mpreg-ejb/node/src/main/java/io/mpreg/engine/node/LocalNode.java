@@ -278,14 +278,32 @@ public final class LocalNode implements MpregNode, AutoCloseable {
      * ready. Nor is a node of a pair that still depends on its partner.
      */
     public boolean isReady() {
-        return registry().map(ClusterRegistry::isReady).orElse(true)
-                && !ClusterWatch.isIdTaken(systems)
-                && cluster().flatMap(one -> one.witness().overruling()).isEmpty()
-                && systems.replicas().isFilled()
-                && restart.hasReturned()
-                && !departure.isDraining()
-                && !declarations().awaitsImport()
-                && systems.queues().hasDeclaredBindings();
+        return whyNotReady().isEmpty();
+    }
+
+    /** Returns the first obstacle to {@link #isReady}, in words that anyone may read. */
+    public Optional<String> whyNotReady() {
+        if (ClusterWatch.isIdTaken(systems)) {
+            return Optional.of("another node has its id");
+        }
+        if (cluster().flatMap(one -> one.witness().overruling()).isPresent()) {
+            return Optional.of("its data may contradict those of its partner");
+        }
+        if (!registry().map(ClusterRegistry::isReady).orElse(true)) {
+            return Optional.of("it has not joined a majority of its cluster");
+        }
+        if (!systems.replicas().isFilled()) {
+            return Optional.of("its replicas are being filled");
+        }
+        if (!restart.hasReturned()) {
+            return Optional.of("only its partner could serve alone");
+        }
+        if (departure.isDraining()) {
+            return Optional.of("it is draining");
+        }
+        return declarations().awaitsImport() || !systems.queues().hasDeclaredBindings()
+                ? Optional.of("it lacks configured definitions")
+                : Optional.empty();
     }
 
     /** Returns the federation; empty unless it is configured. */

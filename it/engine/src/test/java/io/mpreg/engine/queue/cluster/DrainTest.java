@@ -58,6 +58,7 @@ class DrainTest {
                         new NodeDeparture.Remains(
                                 false, 0, Map.of(), List.of(), false, List.of(), List.of(), 0, 0));
         assertThat(node.isReady()).isFalse();
+        assertThat(node.whyNotReady()).contains("it is draining");
         assertThat(lab.waiting("a", "q")).isEqualTo(numbers(0, 10));
         assertThat(lab.owner("b", "later")).isNotEqualTo("a");
         assertThat(fails(ErrorCode.CONFLICT, lab.node("b").departure()::drain))
