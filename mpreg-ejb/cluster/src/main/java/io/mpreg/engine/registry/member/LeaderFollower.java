@@ -200,7 +200,7 @@ final class LeaderFollower {
     private void leaveOutdated() {
         LOG.log(
                 Logger.Level.WARNING,
-                "this node''s journal of the registry is outdated, as after a restore from a backup. The node takes the cluster''s, and imports its own definitions; nothing needs to be done");
+                "this node's journal of the registry is outdated, as after a restore from a backup. The node takes the cluster's, and imports its own definitions; nothing needs to be done");
         context.copy.detach();
         context.wake();
     }

@@ -39,7 +39,7 @@ public final class Retirement {
                 context.cluster.await(context.workers.untilAnswered(this::isSpared, HAND_OVER)))) {
             LOG.log(
                     Logger.Level.WARNING,
-                    "this node stops before the registry''s voters have changed; the registry may need it to return");
+                    "this node stops before the registry's voters have changed; the registry may need it to return");
         }
     }
 
