@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A pair as an operator watches, restarts and repairs it. */
@@ -133,6 +134,18 @@ class RestPairTest extends RestFixture {
         launch("c");
         nodes.awaitPair().pass(30_000);
         assertThat(column("/alerts", "alert")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, b", "b, a"})
+    void aNodeWhoseStopHasCutItsLinksLeavesTheVoteToItsPartner(String leaving, String staying) {
+        formPair();
+        nodes.database().away(staying);
+        nodes.network().isolate(leaving);
+        nodes.leave(leaving);
+        nodes.database().repair();
+        pass(5_000);
+        assertServes(staying);
     }
 
     @Test

@@ -92,6 +92,9 @@ public final class NodeDeparture {
                 return;
             }
             serverLeaves = true;
+            // If its links break during the hand-over, it must not take the casting vote away with
+            // it.
+            systems.cluster().ifPresent(cluster -> cluster.witness().stopping(true));
         }
         restart.awaitPartner();
     }
