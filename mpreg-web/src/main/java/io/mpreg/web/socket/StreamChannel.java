@@ -1,6 +1,7 @@
 package io.mpreg.web.socket;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.concurrent.Interruptible;
 import io.mpreg.concurrent.TaskProperties;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
@@ -23,7 +24,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -53,7 +53,7 @@ public final class StreamChannel
 
     private final AtomicBoolean closing = new AtomicBoolean();
     private final AtomicBoolean ended = new AtomicBoolean();
-    private final FutureTask<Boolean> releasing = new FutureTask<>(this::closeConnection, true);
+    private final Interruptible releasing = new Interruptible(this::closeConnection);
     private @Nullable Setup setup;
     private @Nullable WebConnection connection;
     private @Nullable ServletInputStream input;
@@ -362,9 +362,7 @@ public final class StreamChannel
      * may never come. After an interrupt it goes on closing.
      */
     private void release() {
-        releasing.run();
-        if (releasing.isCancelled()) {
-            Thread.interrupted();
+        if (!releasing.run()) {
             LOG.log(
                     Level.INFO,
                     "the server did not close a connection within {0} s, and was interrupted",
@@ -373,7 +371,7 @@ public final class StreamChannel
     }
 
     private void closeConnection() {
-        Future<?> limit = schedule(() -> releasing.cancel(true), CLOSE_TIMEOUT);
+        Future<?> limit = schedule(releasing::interrupt, CLOSE_TIMEOUT);
         try {
             Objects.requireNonNull(connection).close();
         } catch (Exception e) {
