@@ -3,20 +3,24 @@ package example;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.monitor.Alert;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.test.TestCluster;
 import io.mpreg.test.TestNode;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A step that keeps failing, in a workflow that a transaction has started. */
 @Tag("slow")
@@ -59,5 +63,31 @@ class FailingStepTest {
             assertThat(status.state()).isEqualTo(state);
             assertThat(status.info().stuck()).isEqualTo(!state.isFinal());
         }
+    }
+
+    /* A look at the workflow would wake it, and its next try is minutes away. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theAlertComesAfterFiveMinutesWithoutATryOrALook(boolean restart) {
+        try (TestCluster cluster =
+                TestCluster.start(1, Map.of("mpreg.client.compatibility", "0.5"), Claims.class)) {
+            cluster.client().queues().send("claims", "c1");
+            cluster.advance(Duration.ofSeconds(280));
+            if (restart) {
+                cluster.node("a").restartWith(Claims.class);
+            }
+            cluster.advance(Duration.ofSeconds(15));
+            cluster.takeFailures();
+            assertThat(alerts(cluster)).doesNotContain("workflow_stuck");
+
+            cluster.advance(Duration.ofSeconds(25));
+
+            assertThat(cluster.takeFailures()).as("further tries").isEmpty();
+            assertThat(alerts(cluster)).contains("workflow_stuck");
+        }
+    }
+
+    private static List<String> alerts(TestCluster cluster) {
+        return cluster.client().monitor().alerts().items().stream().map(Alert::type).toList();
     }
 }

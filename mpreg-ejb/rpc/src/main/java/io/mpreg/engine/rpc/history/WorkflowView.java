@@ -98,19 +98,37 @@ public final class WorkflowView {
     }
 
     private boolean isStuck(int call, long now) {
+        return stuckAt(call) <= now;
+    }
+
+    /** Returns the time from which a call is stuck, unless a try changes its state before. */
+    private long stuckAt(int call) {
         Fact.Pause pause = history.pause(call);
         if (pause == null || history.outcome(call) != null || onlyWaits(call)) {
-            return false;
+            return Waits.NEVER;
         }
+        boolean keepsFailing = pause.tries().failures() >= Verdicts.STUCK_FAILURES;
+        if (history.hold(call).needsOperator() || (keepsFailing && !history.isCommand(call))) {
+            return Long.MIN_VALUE;
+        }
+        return Math.min(
+                history.onPurpose && pause.doubt() && keepsFailing
+                        ? later(waits.startAt(history.plan(call)), FAILING_MS)
+                        : Waits.NEVER,
+                pause.obstacle() ? later(pause.until(), STUCK_MS) : Waits.NEVER);
+    }
 
-        return history.hold(call).needsOperator()
-                || (history.onPurpose
-                        && pause.doubt()
-                        && pause.tries().failures() >= Verdicts.STUCK_FAILURES
-                        && now - waits.startAt(history.plan(call)) >= FAILING_MS)
-                || (pause.obstacle() && now - pause.until() >= STUCK_MS)
-                || (!history.isCommand(call)
-                        && pause.tries().failures() >= Verdicts.STUCK_FAILURES);
+    private static long later(long time, long millis) {
+        return Math.min(time, Waits.NEVER - millis) + millis;
+    }
+
+    /** Returns the next time at which a call becomes stuck, which may be long before its try. */
+    public long nextTrouble(long now) {
+        return history.paused()
+                .mapToLong(this::stuckAt)
+                .filter(time -> time > now)
+                .min()
+                .orElse(Waits.NEVER);
     }
 
     /** The reason why a workflow needs an operator, and the advice for that. */

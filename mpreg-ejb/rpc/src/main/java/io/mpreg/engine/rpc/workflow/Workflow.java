@@ -184,6 +184,7 @@ final class Workflow implements WorkflowView.Present {
                 WorkflowView.state(history, finishing || calls.running() > 0 || !writer.isIdle());
         resident.cause = view.cause().orElse(null);
         store.services.counts().mark(resident, trouble(now).map(WorkflowView.Trouble::text));
+        dueAt(view.nextTrouble(now));
         return wakeAt;
     }
 
