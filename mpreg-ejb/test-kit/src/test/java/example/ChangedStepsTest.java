@@ -203,7 +203,7 @@ public class ChangedStepsTest {
                                                 "takes an object as 'claim', but the step has a text"),
                         release ->
                                 assertThat(release)
-                                        .contains("takes a number or a boolean as 'reservation'"));
+                                        .contains("takes a whole number as 'reservation'"));
     }
 
     @Test
@@ -216,6 +216,8 @@ public class ChangedStepsTest {
                 .hasMessageContaining("lacks 'currency'");
         assertThatThrownBy(() -> rpc.decide("0", Decision.arguments("pay", "c", 1, "EUR", 2)))
                 .hasMessageContaining("has 4 arguments");
+        assertThatThrownBy(() -> rpc.decide("0", Decision.arguments("pay", "c", 1.5, "EUR")))
+                .hasMessageContaining("takes a whole number as 'cents'");
         rpc.decideAll(
                 WorkflowQuery.all().kind("settlement"),
                 Decision.argument("pay", "currency", "EUR"));
@@ -260,6 +262,11 @@ public class ChangedStepsTest {
                 .hasMessageContaining("returns the fields [note, row], but the value has 'id'");
         assertThatThrownBy(() -> rpc.decide(id, Decision.done("invoice", Map.of("row", "INV-17"))))
                 .hasMessageContaining("as 'row', but the value has a text");
+        assertThatThrownBy(() -> rpc.decide(id, Decision.done("invoice", Map.of("row", 1.5))))
+                .hasMessageContaining(
+                        "a whole number as 'row', but the value has a decimal number");
+        assertThatThrownBy(() -> rpc.decide(id, Decision.done("invoice", Map.of("row", true))))
+                .hasMessageContaining("as 'row', but the value has a boolean");
         assertThatThrownBy(() -> rpc.decide(id, Decision.done("invoice", Map.of("note", "late"))))
                 .hasMessageContaining("the value lacks 'row'");
         assertThatThrownBy(() -> rpc.decide(id, Decision.done("invoice", null)))

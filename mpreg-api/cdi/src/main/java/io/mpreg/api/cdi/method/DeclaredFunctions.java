@@ -10,16 +10,21 @@ import io.mpreg.wire.rpc.FunctionSignature;
 import io.mpreg.wire.rpc.JsonKind;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Type;
+import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 
 /** The signatures of an application's functions, with which the nodes compare open workflows. */
 final class DeclaredFunctions {
+    private static final Set<Class<?>> INTEGERS =
+            Set.of(Byte.class, Short.class, Integer.class, Long.class, BigInteger.class);
+
     private DeclaredFunctions() {}
 
     /**
@@ -130,11 +135,15 @@ final class DeclaredFunctions {
         return switch (model.kind()) {
             case OBJECT -> model.creator() != null ? JsonKind.OBJECT : JsonKind.ANY;
             case COLLECTION -> JsonKind.LIST;
-            case SCALAR ->
-                    boxed == Boolean.class || Number.class.isAssignableFrom(boxed)
-                            ? JsonKind.SCALAR
-                            : JsonKind.ANY;
+            case SCALAR -> scalar(boxed);
             default -> JsonKind.ANY;
         };
+    }
+
+    private static JsonKind scalar(Class<?> boxed) {
+        if (Number.class.isAssignableFrom(boxed)) {
+            return INTEGERS.contains(boxed) ? JsonKind.INTEGER : JsonKind.NUMBER;
+        }
+        return boxed == Boolean.class ? JsonKind.BOOLEAN : JsonKind.ANY;
     }
 }
