@@ -135,7 +135,6 @@ public final class CastingVote implements Witness, AutoCloseable {
             return peers.seatOfOthers();
         }
         boolean needed = token == UNTOLD || context.seated(stored.seat()).findAny().isPresent();
-
         return needed ? stored.seat() : 0;
     }
 

@@ -121,7 +121,6 @@ public final class LogRecovery {
                 .forEach(entry -> entry(log, entry));
         attachments(log);
         log.committed = Math.min(Math.max(log.committed, log.snapshotIndex), log.lastIndex());
-
         return log;
     }
 

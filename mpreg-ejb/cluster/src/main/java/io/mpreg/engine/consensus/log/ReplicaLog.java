@@ -204,7 +204,6 @@ public final class ReplicaLog implements AttachmentSource {
                         0,
                         BinaryWriter.record(out -> out.list(next.candidate, ReplicaId::write)));
         vote = next;
-
         if (before != 0) {
             discard(before);
         }

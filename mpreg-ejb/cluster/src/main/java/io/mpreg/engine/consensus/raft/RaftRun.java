@@ -306,7 +306,6 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         }
         long lastIndex = node.lastIndex();
         if (lastIndex == lastIndexAtTick) {
-
             log.trimCache(0);
             links.trim();
         }
