@@ -15,6 +15,7 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.node.ConfigKeys;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -190,6 +191,28 @@ class PairLifeCycleTest {
         assertThat(lab.status("a").obstacle()).contains("mpreg cluster recover");
         lab.repair("a").recover();
         assertNewSeat(first, "a", "b");
+    }
+
+    @Test
+    void aPartnerWhoseLogLacksAConfirmedMessageCannotTakeOver() {
+        pair();
+        Runnable restore = lab.copyFolder("b");
+        lab.send("a", QUEUE, QueueMessage.of("withheld"));
+        // Without the database, a keeps its shared turn, and offers that.
+        lab.database().away("a");
+        kill("b");
+        restore.run();
+        lab.network()
+                .intercept(
+                        (from, to, batch) ->
+                                new String(batch, StandardCharsets.ISO_8859_1).contains("withheld")
+                                        ? null
+                                        : batch);
+        lab.start("b").pass(20_000);
+
+        kill("a");
+
+        assertThat(lab.node("b").cluster().orElseThrow().witness().casts()).isFalse();
     }
 
     @Test
