@@ -72,14 +72,14 @@
     <reactive-streams.version>1.0.4</reactive-streams.version>
 
     <!-- Bundled in the EAR; each has its line in docs/design-decisions.md -->
-    <caffeine.version>3.2.4</caffeine.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <opentelemetry.version>1.48.0</opentelemetry.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jgrapht.version>1.5.3</jgrapht.version>
     <jgroups.version>5.5.7.Final</jgroups.version>
     <artemis-selector.version>2.57.0</artemis-selector.version>
     <microraft.version>0.9</microraft.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
     <preact.version>10.26.4</preact.version>
     <htm.version>3.1.1</htm.version>
@@ -95,8 +95,8 @@
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.5.0</archunit.version>
     <lincheck.version>3.7</lincheck.version>
-    <yasson.version>3.0.4</yasson.version>
-    <parsson.version>1.1.7</parsson.version>
+    <yasson.version>3.0.5</yasson.version>
+    <parsson.version>1.1.9</parsson.version>
     <weld.version>5.1.6.Final</weld.version>
     <derby.version>10.16.1.1</derby.version>
     <h2.version>2.3.232</h2.version>
@@ -375,7 +375,7 @@
         <version>${lincheck.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.eclipse</groupId>
+        <groupId>org.eclipse.yasson</groupId>
         <artifactId>yasson</artifactId>
         <version>${yasson.version}</version>
       </dependency>
