@@ -4,8 +4,10 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,15 +40,32 @@ final class ThreadActivity {
     }
 
     /**
-     * Returns the number of threads that are blocked. A thread must be seen waiting several times
-     * in a row, or one that only passes through a lock or a system call would count. The more
-     * threads compute, the longer that passage takes, because it or the lock's owner waits for a
-     * processor.
+     * The result of a check.
+     *
+     * @param blocked the number of threads that are blocked
+     * @param longestOpen the most checks in a row at which a thread has waited that does not count
+     *     as blocked yet; 0 if there is none
+     */
+    record Census(int blocked, int longestOpen) {}
+
+    /**
+     * Counts the threads that are blocked. A thread must be seen waiting several times in a row, or
+     * one that only passes through a lock or a system call would count. The more threads compute,
+     * the longer that passage takes, because it or the lock's owner waits for a processor.
      *
      * @param check the number of this check, from 1
      */
-    static int countBlocked(List<ThreadActivity> threads, long check) {
-        int[] waits = threads.stream().mapToInt(thread -> thread.look(check)).toArray();
+    static Census count(List<ThreadActivity> threads, long check) {
+        Set<Thread> computes =
+                Jvm.computing(
+                        threads.stream()
+                                .map(one -> one.thread)
+                                .filter(one -> one.getState() == Thread.State.RUNNABLE)
+                                .toList());
+        int[] waits =
+                threads.stream()
+                        .mapToInt(one -> one.look(check, computes.contains(one.thread)))
+                        .toArray();
         // Threads that compute all queue at a lock whose owner has lost its processor.
         long computing =
                 IntStream.range(0, waits.length)
@@ -54,11 +73,13 @@ final class ThreadActivity {
                         .count();
         long needed =
                 2 + CHECKS_PER_TURN * (computing / Runtime.getRuntime().availableProcessors());
-        return (int) IntStream.of(waits).filter(checks -> checks >= needed).count();
+        return new Census(
+                (int) IntStream.of(waits).filter(checks -> checks >= needed).count(),
+                IntStream.of(waits).filter(checks -> checks < needed).max().orElse(0));
     }
 
     /** Returns the number of checks in a row at which the thread has waited; 0 if it computes. */
-    private int look(long check) {
+    private int look(long check, boolean computes) {
         int before = lastWaiting == check - 1 ? waits : 0;
         Thread.State state = thread.getState();
         Object blocker = LockSupport.getBlocker(thread);
@@ -66,10 +87,10 @@ final class ThreadActivity {
                 state == Thread.State.BLOCKED
                         || (blocker != null
                                 && blocker.getClass().getNestHost() == ReentrantLock.class);
+        if (computes) {
+            return 0;
+        }
         if (atLock || state == Thread.State.RUNNABLE) {
-            if (!atLock && !Jvm.isInNative(thread)) {
-                return 0;
-            }
             long earlier = processorTime;
             processorTime = Jvm.processorTime(thread);
             before = processorTime - earlier < IDLE_NANOS ? before : 0;
@@ -91,11 +112,21 @@ final class ThreadActivity {
             }
         }
 
-        /* Where the JVM cannot tell, a thread too many is better than a task that never runs. */
+        /*
+         * One call for all threads, because OpenJ9 stops the whole JVM for each. Where the JVM cannot
+         * tell, a thread too many is better than a task that never runs.
+         */
         @SuppressWarnings("deprecation") // Thread.threadId needs Java 19
-        static boolean isInNative(Thread thread) {
-            ThreadInfo info = THREADS == null ? null : THREADS.getThreadInfo(thread.getId());
-            return info == null || info.isInNative();
+        static Set<Thread> computing(List<Thread> runnable) {
+            if (THREADS == null || runnable.isEmpty()) {
+                return Set.of();
+            }
+            ThreadInfo[] infos =
+                    THREADS.getThreadInfo(runnable.stream().mapToLong(Thread::getId).toArray());
+            return IntStream.range(0, infos.length)
+                    .filter(i -> infos[i] != null && !infos[i].isInNative())
+                    .mapToObj(runnable::get)
+                    .collect(Collectors.toSet());
         }
 
         @SuppressWarnings("deprecation") // likewise

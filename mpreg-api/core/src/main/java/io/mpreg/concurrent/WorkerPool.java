@@ -39,10 +39,6 @@ import org.jspecify.annotations.Nullable;
 public final class WorkerPool implements Executor, AutoCloseable {
 
     private static final Logger LOG = System.getLogger(WorkerPool.class.getName());
-    private static final Duration CHECK_INTERVAL = Duration.ofMillis(2);
-
-    /** The checks without a started task after which one thread is added, although all compute. */
-    private static final int STUCK_CHECKS = 500;
 
     private static final long SURPLUS_KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long KEEP_ALIVE_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -206,7 +202,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
         }
         if (!watched && shortage() > 0) {
             watched = true;
-            checkLater(1);
+            checkLater(new CheckPace(started));
         }
     }
 
@@ -237,18 +233,21 @@ public final class WorkerPool implements Executor, AutoCloseable {
         }
     }
 
-    private void checkLater(int looks) {
-        long before = started;
+    private void checkLater(CheckPace pace) {
+        lock.lock();
         try {
-            timer.accept(CHECK_INTERVAL, () -> check(before, looks));
+            timer.accept(pace.pause(), () -> check(pace));
         } catch (RejectedExecutionException timerHasStopped) {
             watched = false;
+        } finally {
+            lock.unlock();
         }
     }
 
     /** Grows the pool while tasks find no thread. */
-    private void check(long startedBefore, int looks) {
+    private void check(CheckPace pace) {
         List<ThreadActivity> busy;
+        boolean contended;
         int wanted;
         lock.lock();
         try {
@@ -256,25 +255,39 @@ public final class WorkerPool implements Executor, AutoCloseable {
             if (!watched) {
                 return;
             }
-            boolean stuck = started == startedBefore && looks >= STUCK_CHECKS;
-            checkLater(started == startedBefore && !stuck ? looks + 1 : 1);
-            if (workers.size() >= maxThreads) {
-                return;
-            }
+            boolean full = workers.size() >= maxThreads;
             // Threads that queue for this pool's lock only seem to be blocked.
-            busy = lock.hasQueuedThreads() ? List.of() : busy();
-            wanted = stuck ? 1 : threads - workers.size();
+            contended = !full && lock.hasQueuedThreads();
+            busy = full || contended ? List.of() : busy();
+            wanted = pace.isStuck(started) ? 1 : threads - workers.size();
         } finally {
             lock.unlock();
         }
-        wanted += ThreadActivity.countBlocked(busy, ++checks);
-        for (int i = 0; i < wanted; i++) {
+        try {
+            ThreadActivity.Census census = ThreadActivity.count(busy, ++checks);
+            if (grow(wanted + census.blocked())) {
+                pace.changed();
+            } else if (contended) {
+                pace.inconclusive();
+            } else {
+                pace.unchanged(census.longestOpen());
+            }
+        } finally {
+            checkLater(pace);
+        }
+    }
+
+    /** Adds threads as far as tasks wait for them, and returns whether it has added any. */
+    private boolean grow(int wanted) {
+        int added = 0;
+        for (; added < wanted; added++) {
             Worker worker = addIfNeeded();
             if (worker == null) {
-                return;
+                break;
             }
             worker.start();
         }
+        return added > 0;
     }
 
     private List<ThreadActivity> busy() {

@@ -52,7 +52,7 @@ class LockConvoyTest {
                     }
                     int[] blocked =
                             IntStream.rangeClosed(1, 100)
-                                    .map(check -> ThreadActivity.countBlocked(watched, check))
+                                    .map(check -> ThreadActivity.count(watched, check).blocked())
                                     .toArray();
 
                     assertThat(blocked).startsWith(new int[9]).endsWith(threads.size());

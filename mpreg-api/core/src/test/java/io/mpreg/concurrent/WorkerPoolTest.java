@@ -28,6 +28,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -88,10 +89,21 @@ class WorkerPoolTest {
     @Test
     void addsNoThreadForTasksThatComputeUntilAllHaveStoodStillForLong() {
         Deque<Runnable> checks = new ConcurrentLinkedDeque<>();
+        AtomicLong millis = new AtomicLong();
         AtomicInteger computing = new AtomicInteger();
         AtomicBoolean done = new AtomicBoolean();
         try (WorkerPool busy =
-                new WorkerPool(2, 8, 100, Thread::new, (delay, check) -> checks.add(check))) {
+                new WorkerPool(
+                        2,
+                        8,
+                        100,
+                        Thread::new,
+                        (delay, check) ->
+                                checks.add(
+                                        () -> {
+                                            millis.addAndGet(delay.toMillis());
+                                            check.run();
+                                        }))) {
             for (int i = 0; i < 6; i++) {
                 busy.execute(
                         () -> {
@@ -103,11 +115,13 @@ class WorkerPoolTest {
             }
             try {
                 await().until(() -> computing.get() == 2);
-                for (int i = 0; i < 400; i++) {
+                int count = 0;
+                for (; millis.get() < 800; count++) {
                     checks.remove().run();
                 }
                 assertThat(busy.threads()).isEqualTo(2);
-                for (int i = 0; i < 200; i++) {
+                assertThat(count).as("the checks while nothing changes").isLessThan(40);
+                while (millis.get() < 1200) {
                     checks.remove().run();
                 }
                 assertThat(busy.threads()).isEqualTo(3);
