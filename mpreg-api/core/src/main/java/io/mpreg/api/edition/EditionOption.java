@@ -109,6 +109,14 @@ public enum EditionOption {
     STRICT_FLOWS(false, false, false, true),
 
     /**
+     * Mistakes that misdirect or lose messages are refused: receivers whose types cannot be told
+     * apart, a case without a method, a name with a missing part, a selector or a delay that can
+     * never take effect. A result that a cache hit would change is not cached. If false, each of
+     * these is a warning.
+     */
+    STRICT_CHECKS(false, false, false, true),
+
+    /**
      * A persistent name that has had no subscriber for a day becomes an orphan. If false, it
      * refuses guaranteed publications for as long as it is full.
      */
