@@ -23,6 +23,7 @@ import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.node.LocalNode;
+import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.rpc.StepHandler;
@@ -56,13 +57,13 @@ final class HandlerWatch implements ApplicationHost {
     private final Clock clock;
     private final MpregNode watched;
     private final boolean clustered;
-    private final boolean hasJta;
+    private final Edition edition;
     private final OpenFailures failures;
     private final NamedDataSources dataSources = new NamedDataSources();
     private volatile boolean down;
 
     HandlerWatch(LocalNode node, OpenFailures failures, InstantSource time, Edition edition) {
-        this.hasJta = edition.has(EditionOption.TEST_TRANSACTIONS);
+        this.edition = edition;
         this.clock = time.withZone(ZoneOffset.UTC);
         this.clustered = node.cluster().isPresent();
         this.id = node.info().node();
@@ -83,7 +84,9 @@ final class HandlerWatch implements ApplicationHost {
 
     @Override
     public Object transactionService(String service) throws NamingException {
-        return hasJta ? TestTransactions.service(service) : SERVER.transactionService(service);
+        return edition.has(EditionOption.TEST_TRANSACTIONS)
+                ? TestTransactions.service(service)
+                : SERVER.transactionService(service);
     }
 
     @Override
@@ -177,7 +180,7 @@ final class HandlerWatch implements ApplicationHost {
                 && handler instanceof DeliveryListener<?> listener) {
             String name = name("the consumer of queue " + spec.queue());
             Function<Object, Object> work = message -> OpenFailures.Consumption.of(spec, message);
-            arguments[1] = decoding(arguments[1], name, work);
+            arguments[1] = decoding(arguments[1], name, work, false);
             DeliveryListener<?> watched = consumer(listener, name, work);
             arguments[last] =
                     listener instanceof OrdinaryRetries ? new OrdinaryRetries<>(watched) : watched;
@@ -194,7 +197,12 @@ final class HandlerWatch implements ApplicationHost {
                                             spec.shared() ? "" : id,
                                             message)
                                     : List.of(subscriber, message);
-            arguments[1] = decoding(arguments[1], name, work);
+            arguments[1] =
+                    decoding(
+                            arguments[1],
+                            name,
+                            work,
+                            UnreadablePayload.skipsOtherCases(spec, edition));
             arguments[last] = subscriber(listener, name, work);
         } else if (arguments[0] instanceof FunctionSpec spec
                 && handler instanceof FunctionHandler function) {
@@ -215,15 +223,19 @@ final class HandlerWatch implements ApplicationHost {
         return Objects.requireNonNullElse(REGISTERING.get(), withoutMethod);
     }
 
-    private Object decoding(Object type, String name, Function<Object, Object> work) {
+    private Object decoding(
+            Object type, String name, Function<Object, Object> work, boolean skipsOtherCases) {
         return type instanceof Type target && target != Payload.class
                 ? new WatchedCodec.ListenerType(
                         target,
-                        (payload, failure) ->
+                        (payload, failure) -> {
+                            if (!skipsOtherCases || !UnreadablePayload.isOtherCase(failure)) {
                                 record(
                                         work.apply(payload),
                                         "decoding a message for " + name,
-                                        failure))
+                                        failure);
+                            }
+                        })
                 : type;
     }
 

@@ -351,6 +351,10 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         try {
             return listener.decode(message);
         } catch (RuntimeException e) {
+            if (UnreadablePayload.isOtherCase(e)
+                    && UnreadablePayload.skipsOtherCases(spec, listener.codec().edition())) {
+                return null;
+            }
             decodingError = UnreadablePayload.waits(e) ? UnreadablePayload.error(e) : null;
             undecoded++;
             if (warnings.allows()) {

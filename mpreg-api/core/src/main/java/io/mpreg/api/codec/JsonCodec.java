@@ -188,6 +188,9 @@ public abstract class JsonCodec implements ValueCodec {
         if (cause instanceof JsonException part && !part.place().isEmpty()) {
             details.put("field", part.place());
         }
+        if (cause instanceof JsonException whole && whole.isOtherCase()) {
+            details.put("otherCase", true);
+        }
         return MpregException.of(
                 ErrorCode.CONVERSION,
                 quoted + " cannot become a " + type.getTypeName() + ": " + reason(cause),

@@ -12,15 +12,27 @@ public final class JsonException extends RuntimeException {
 
     private final String place;
     private final String reason;
+    private final boolean otherCase;
 
     public JsonException(String reason) {
-        this("", reason);
+        this("", reason, false);
     }
 
-    private JsonException(String place, String reason) {
+    /** Creates the failure for a value that is another case of the wanted type's hierarchy. */
+    public static JsonException otherCase(String reason) {
+        return new JsonException("", reason, true);
+    }
+
+    private JsonException(String place, String reason, boolean otherCase) {
         super(place.isEmpty() ? reason : place + ": " + reason);
         this.place = place;
         this.reason = reason;
+        this.otherCase = otherCase;
+    }
+
+    /** Returns whether the whole value is {@linkplain #otherCase another case}. */
+    public boolean isOtherCase() {
+        return otherCase;
     }
 
     /** Returns the path to the invalid part. */
@@ -36,7 +48,7 @@ public final class JsonException extends RuntimeException {
     /** Returns this failure with a field name prepended to its path. */
     public JsonException in(String field) {
         String dot = place.isEmpty() || place.charAt(0) == '[' ? "" : ".";
-        return new JsonException(field + dot + place, reason);
+        return new JsonException(field + dot + place, reason, false);
     }
 
     /** Returns this failure with an array index prepended to its path. */

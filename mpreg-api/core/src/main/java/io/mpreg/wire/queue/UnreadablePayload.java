@@ -4,7 +4,10 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.Compatibility;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 
@@ -44,6 +47,19 @@ public final class UnreadablePayload {
     public static boolean waits(RuntimeException failure) {
         return !(failure instanceof MpregException known
                 && known.details().containsKey(Compatibility.KEY));
+    }
+
+    /**
+     * Returns whether a subscriber that takes one case of a sealed type passes over the others.
+     * Without strict checks, another method may share its name and wait for them.
+     */
+    public static boolean skipsOtherCases(SubscriptionSpec spec, Edition edition) {
+        return !spec.shared() || edition.has(EditionOption.STRICT_CHECKS);
+    }
+
+    /** Returns whether a codec's failure only says that the value is another case of its type. */
+    public static boolean isOtherCase(RuntimeException failure) {
+        return failure instanceof MpregException known && known.details().containsKey("otherCase");
     }
 
     /** Returns the rejection for an {@link #error}. */

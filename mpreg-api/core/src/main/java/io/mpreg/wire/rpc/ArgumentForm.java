@@ -4,6 +4,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.codec.mapping.ContainerMembers;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.spi.Literal;
 import io.mpreg.wire.Payloads;
@@ -62,7 +63,7 @@ final class ArgumentForm {
             return false;
         }
         Iterable<?> items =
-                value instanceof Iterable<?> iterable && isList(iterable)
+                value instanceof Iterable<?> iterable && !(value instanceof Path)
                         ? iterable
                         : value instanceof Object[] array ? Arrays.asList(array) : List.of();
         for (Object item : items) {
@@ -159,13 +160,16 @@ final class ArgumentForm {
         return Payloads.toFrame(codec.encode(value));
     }
 
-    /* A path iterates over paths without end. */
+    /* A path iterates over paths without end. A value with further members is left to the codec. */
     private static boolean isList(Object value) {
-        return value instanceof Iterable && !(value instanceof Path);
+        return value instanceof Iterable
+                && !(value instanceof Path)
+                && ContainerMembers.of(value.getClass()).isEmpty();
     }
 
     private static boolean isObject(@Nullable Object value) {
         return value instanceof Map<?, ?> map
+                && ContainerMembers.of(map.getClass()).isEmpty()
                 && map.keySet().stream().allMatch(String.class::isInstance);
     }
 

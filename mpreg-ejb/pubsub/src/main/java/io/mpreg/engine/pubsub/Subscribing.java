@@ -28,6 +28,7 @@ import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.wire.name.ArchiveName;
+import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.rpc.SignalIds;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -95,6 +96,7 @@ final class Subscribing {
                                 context,
                                 id,
                                 type,
+                                UnreadablePayload.skipsOtherCases(spec, context.codec().edition()),
                                 listener,
                                 SignalIds.of(
                                         context.codec().edition(),
@@ -143,6 +145,7 @@ final class Subscribing {
                 context,
                 shared.ulids.next().toString(),
                 Payload.class,
+                false,
                 message -> {},
                 SignalIds.NONE);
     }

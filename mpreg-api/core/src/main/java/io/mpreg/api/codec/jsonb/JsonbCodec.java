@@ -70,7 +70,7 @@ public final class JsonbCodec extends JsonCodec implements ApplicationCodec {
         this.rules = rules;
         this.jsonb = rules.converters().open();
         this.limits = new ProviderLimits(rules);
-        this.plans = new RecordPlans(rules, limits, jsonb);
+        this.plans = new RecordPlans(rules, jsonb);
         this.shapes = new Shapes(rules);
         this.provider = new ProviderReader(jsonb);
         this.reader = new TreeReader(rules);

@@ -173,11 +173,7 @@ final class JsonbConverters {
         return isDate(type)
                 || (writing && type == Ulid.class)
                 || JsonValue.class.isAssignableFrom(type)
-                || (!writing
-                        && (mapped
-                                || type == SimpleTimeZone.class
-                                || type == Object.class
-                                || type == Number.class));
+                || (!writing && (mapped || type == SimpleTimeZone.class || type == Number.class));
     }
 
     /** Returns whether JSON-B's date formats apply to a type. */

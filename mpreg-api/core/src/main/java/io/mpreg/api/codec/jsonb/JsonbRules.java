@@ -31,6 +31,7 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -231,6 +232,22 @@ public final class JsonbRules extends MappingRules {
     @Override
     protected Object emptyMap(Class<?> key) {
         return model(key).kind() == TypeKind.OBJECT ? List.of() : Map.of();
+    }
+
+    /** Every number is a {@code BigDecimal}, as the provider reads it. */
+    @Override
+    protected Object untyped(Object tree) {
+        if (tree instanceof Map<?, ?> fields) {
+            Map<Object, @Nullable Object> map = new LinkedHashMap<>();
+            fields.forEach((name, item) -> map.put(name, item == null ? null : untyped(item)));
+            return map;
+        }
+        if (tree instanceof List<?> items) {
+            List<@Nullable Object> list = new ArrayList<>(items.size());
+            items.forEach(item -> list.add(item == null ? null : untyped(item)));
+            return list;
+        }
+        return tree instanceof Long whole ? BigDecimal.valueOf(whole) : tree;
     }
 
     private Optional<Object> visibility(Class<?> owner) {

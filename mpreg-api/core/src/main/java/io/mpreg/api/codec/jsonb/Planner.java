@@ -10,7 +10,6 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -29,7 +28,6 @@ import java.util.function.Supplier;
  */
 final class Planner {
     private final JsonbRules rules;
-    private final boolean provided;
     private final Set<Class<?>> enclosing = new HashSet<>();
 
     private record Items(ValuePlan item, Supplier<Collection<Object>> container)
@@ -54,8 +52,7 @@ final class Planner {
         }
     }
 
-    private record Entries(ValuePlan item, Supplier<Map<String, Object>> container)
-            implements ValuePlan {
+    private record Entries(ValuePlan item) implements ValuePlan {
         @Override
         public void write(JsonWriter out, Object value) {
             int start = out.raw('{').size();
@@ -69,7 +66,7 @@ final class Planner {
 
         @Override
         public Object read(JsonCursor in) {
-            Map<String, Object> map = container.get();
+            Map<String, Object> map = new LinkedHashMap<>();
             for (boolean more = in.open('{', '}'); more; more = in.hasMore('}')) {
                 map.put(in.readName(), item.read(in));
             }
@@ -77,20 +74,14 @@ final class Planner {
         }
     }
 
-    private Planner(JsonbRules rules, boolean provided) {
+    private Planner(JsonbRules rules) {
         this.rules = rules;
-        this.provided = provided;
     }
 
-    /**
-     * Returns the plan of a type, if it has one.
-     *
-     * @param provided whether the provider would read the type; its sets and maps keep no order,
-     *     and those of MPREG's mapping do
-     */
-    static Optional<ValuePlan> plan(Type type, JsonbRules rules, boolean provided) {
+    /** Returns the plan of a type, if it has one. */
+    static Optional<ValuePlan> plan(Type type, JsonbRules rules) {
         try {
-            return Optional.of(new Planner(rules, provided).of(type));
+            return Optional.of(new Planner(rules).of(type));
         } catch (ValuePlan.Uncovered e) {
             return Optional.empty();
         }
@@ -107,10 +98,10 @@ final class Planner {
             return new Items(of(arguments[0]), ArrayList::new);
         }
         if (raw == Set.class) {
-            return new Items(of(arguments[0]), provided ? HashSet::new : LinkedHashSet::new);
+            return new Items(of(arguments[0]), LinkedHashSet::new);
         }
         ValuePlan.require(raw == Map.class && arguments[0] == String.class);
-        return new Entries(of(arguments[1]), provided ? HashMap::new : LinkedHashMap::new);
+        return new Entries(of(arguments[1]));
     }
 
     private ValuePlan ofClass(ClassModel model) {

@@ -23,10 +23,10 @@ import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Date;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -53,9 +53,17 @@ final class ProviderLimits {
     private static final Set<Class<?>> FLOATING =
             Set.of(double.class, Double.class, float.class, Float.class);
 
-    /** The verdict on a class, and the properties whose values may change it. */
+    /**
+     * The verdict on a class, and the properties whose values may change it.
+     *
+     * @param initialized those whose null the provider would leave out, although it is needed
+     */
     private record Verdict(
-            ClassModel model, boolean writes, boolean converted, List<Property> open) {}
+            ClassModel model,
+            boolean writes,
+            boolean converted,
+            List<Property> open,
+            List<Property> initialized) {}
 
     private final JsonbRules rules;
     private final Map<Class<?>, Verdict> verdicts = new ConcurrentHashMap<>();
@@ -87,13 +95,20 @@ final class ProviderLimits {
         Class<?> type = model.type();
         return isStandard(part)
                 && switch (model.kind()) {
-                    case COLLECTION, MAP -> GenericTypes.isJdk(type) && type != EnumMap.class;
-                    // The number check cannot follow a discriminator.
+                    // Its sets and maps lose the order of the message.
+                    case MAP -> false;
+                    case COLLECTION ->
+                            GenericTypes.isJdk(type) && !Set.class.isAssignableFrom(type);
+                    // The number check cannot follow a discriminator, and it ignores that of a
+                    // case.
+                    case ENUM -> model.subtypes().tags().isEmpty();
                     case OBJECT ->
                             model.subtypes().cases().isEmpty()
+                                    && model.subtypes().tags().isEmpty()
                                     && creates(model)
                                     && !Iterable.class.isAssignableFrom(type)
                                     && model.read().stream().allMatch(ProviderLimits::isAccessible);
+                    case ANY -> type != Object.class;
                     default -> true;
                 };
     }
@@ -174,6 +189,9 @@ final class ProviderLimits {
                     || GenericTypes.raw(declared) == model.type();
         }
         rules.sentAs(model, declared);
+        if (model.kind() == TypeKind.COLLECTION || model.kind() == TypeKind.MAP) {
+            rules.sentItems(value, model, declared);
+        }
         return switch (model.kind()) {
             case OPTIONAL -> writes(TreeWriter.content(value), GenericTypes.item(declared), depth);
             case ARRAY ->
@@ -182,7 +200,7 @@ final class ProviderLimits {
                             : isFinite(value);
             case COLLECTION -> writesAll((Collection<?>) value, GenericTypes.item(declared), depth);
             case MAP -> writesMap((Map<?, ?>) value, declared, depth);
-            default -> writesProperties(value, verdict.open(), depth);
+            default -> writesProperties(value, verdict, depth);
         };
     }
 
@@ -210,6 +228,9 @@ final class ProviderLimits {
     private boolean writesMap(Map<?, ?> map, Type declared, int depth) {
         Type keyType = GenericTypes.key(declared);
         for (Object key : map.keySet()) {
+            if (key == null) {
+                rules.sentNullKey(declared);
+            }
             if (key != null && !(key instanceof String) && !key.getClass().equals(keyType)) {
                 // The provider keeps the form of the first untyped map for all later ones.
                 TypeKind kind = rules.model(key.getClass()).kind();
@@ -226,8 +247,13 @@ final class ProviderLimits {
         return writesAll(map.values(), GenericTypes.value(declared), depth);
     }
 
-    private boolean writesProperties(Object owner, List<Property> open, int depth) {
-        for (Property property : open) {
+    private boolean writesProperties(Object owner, Verdict verdict, int depth) {
+        for (Property property : verdict.initialized()) {
+            if (verdict.model().needsNull(property, property.get(owner))) {
+                return false;
+            }
+        }
+        for (Property property : verdict.open()) {
             if (!writes(property.get(owner), property.type(), depth + 1)) {
                 return false;
             }
@@ -260,7 +286,12 @@ final class ProviderLimits {
                 converted,
                 model.kind() == TypeKind.OBJECT
                         ? model.written().stream().filter(this::isOpen).toList()
-                        : List.of());
+                        : List.of(),
+                converted ? List.of() : initialized(model));
+    }
+
+    private static List<Property> initialized(ClassModel model) {
+        return model.written().stream().filter(model::hasInitialValue).toList();
     }
 
     private boolean isOpen(Property property) {
@@ -272,7 +303,11 @@ final class ProviderLimits {
                                 model ->
                                         switch (model.kind()) {
                                             case ANY, OBJECT, FOREIGN ->
-                                                    !Modifier.isFinal(model.type().getModifiers());
+                                                    !Modifier.isFinal(model.type().getModifiers())
+                                                            || !initialized(model).isEmpty();
+                                            case MAP -> true;
+                                            case COLLECTION ->
+                                                    SortedSet.class.isAssignableFrom(model.type());
                                             default ->
                                                     expectsNaN && FLOATING.contains(model.type());
                                         });

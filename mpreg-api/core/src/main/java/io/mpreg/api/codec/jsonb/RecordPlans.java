@@ -20,14 +20,12 @@ final class RecordPlans {
     private static final int INITIAL_BYTES = 320;
 
     private final JsonbRules rules;
-    private final ProviderLimits limits;
     private final boolean enabled;
     private final Map<Type, Optional<ValuePlan>> writers = new ConcurrentHashMap<>();
     private final Map<Type, Optional<ValuePlan>> readers = new ConcurrentHashMap<>();
 
-    RecordPlans(JsonbRules rules, ProviderLimits limits, Jsonb provider) {
+    RecordPlans(JsonbRules rules, Jsonb provider) {
         this.rules = rules;
-        this.limits = limits;
         this.enabled =
                 rules.areDefault()
                         && provider.getClass().getName().startsWith("org.eclipse.yasson.");
@@ -81,7 +79,7 @@ final class RecordPlans {
     private Optional<ValuePlan> reader(Type type) {
         Optional<ValuePlan> plan = readers.get(type);
         if (plan == null) {
-            plan = Planner.plan(type, rules, limits.reads(type));
+            plan = Planner.plan(type, rules);
             readers.put(type, plan);
         }
         return plan;

@@ -16,11 +16,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * without getters may have accessors like a record's, a constructor is matched by the names of its
  * parameters, and the fields of a class without setters are set directly.
  *
- * <p><b>Threads.</b> Immutable.
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class ClassModel {
 
@@ -62,6 +65,7 @@ public final class ClassModel {
     private final @Nullable Executable creator;
     private final boolean stateful;
     private final Subtypes subtypes;
+    private volatile @Nullable Set<String> initialized;
 
     /** Inspects a class. {@link MappingRules#model} keeps the result. */
     public ClassModel(Class<?> inspected, MappingRules rules) {
@@ -245,7 +249,9 @@ public final class ClassModel {
         if (kind != TypeKind.COLLECTION && kind != TypeKind.MAP) {
             return null;
         }
-        return (isAbstract() ? CONTAINERS.stream().filter(type::isAssignableFrom) : Stream.of(type))
+        // The subclasses of these two keep the order of the message.
+        boolean open = isAbstract() || type == HashMap.class || type == HashSet.class;
+        return (open ? CONTAINERS.stream().filter(type::isAssignableFrom) : Stream.of(type))
                 .<Executable>flatMap(
                         candidate -> Arrays.stream(candidate.getDeclaredConstructors()))
                 .filter(one -> one.getParameterCount() == 0 && one.trySetAccessible())
@@ -369,6 +375,30 @@ public final class ClassModel {
 
     boolean isStateful() {
         return stateful;
+    }
+
+    /**
+     * Returns whether a receiver would keep another value if an empty property were left out. The
+     * first call creates an instance.
+     *
+     * @since 0.5
+     */
+    public boolean hasInitialValue(Property written) {
+        Set<String> names = initialized;
+        if (names == null) {
+            names = InitialValues.of(this);
+            initialized = names;
+        }
+        return names.contains(written.javaName());
+    }
+
+    /**
+     * Returns whether this value of a property must be written as null, instead of being left out.
+     *
+     * @since 0.5
+     */
+    public boolean needsNull(Property written, @Nullable Object value) {
+        return hasInitialValue(written) && InitialValues.isNothing(written, value);
     }
 
     /** Returns whether instances have content, of which nothing would be written. */

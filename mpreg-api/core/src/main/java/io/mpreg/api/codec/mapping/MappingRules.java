@@ -9,9 +9,12 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +78,11 @@ public abstract class MappingRules {
         return Map.of();
     }
 
+    /** Returns the value of a member of the type {@code Object}. */
+    protected Object untyped(Object tree) {
+        return tree;
+    }
+
     /** Returns the creator that an annotation selects, if any. */
     protected @Nullable Executable creator(Class<?> type) {
         return null;
@@ -124,6 +132,36 @@ public abstract class MappingRules {
                             + above.getName()
                             + ", without its own properties; make that class sealed, or add @JsonbTypeInfo");
         }
+    }
+
+    /** Warns once if a collection or map has something that its JSON lacks. */
+    public final void sentItems(Object container, ClassModel model, Type declared) {
+        Class<?> read = GenericTypes.raw(declared);
+        if (read == Object.class || read == model.type()) {
+            ContainerMembers.loss(model).ifPresent(loss -> warn(SENT, loss));
+        }
+        Comparator<?> order =
+                container instanceof SortedSet<?> set
+                        ? set.comparator()
+                        : container instanceof SortedMap<?, ?> map ? map.comparator() : null;
+        boolean sorted =
+                SortedSet.class.isAssignableFrom(read) || SortedMap.class.isAssignableFrom(read);
+        if (order != null
+                && !order.equals(Comparator.naturalOrder())
+                && (sorted || read == Object.class)) {
+            warn(
+                    SENT,
+                    (sorted ? declared : model.type()).getTypeName()
+                            + " is sent without its comparator; a receiver keeps its order only in a Set or a Map that is not sorted");
+        }
+    }
+
+    /** Warns once for a type of map that has a null key. */
+    public final void sentNullKey(Type declared) {
+        warn(
+                SENT,
+                (declared == Object.class ? "a map" : declared.getTypeName())
+                        + " has a null key, which arrives as the text 'null'; remove that entry, or give it a key");
     }
 
     private boolean isNew(String subject) {

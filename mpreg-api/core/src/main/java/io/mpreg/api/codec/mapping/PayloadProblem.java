@@ -97,6 +97,7 @@ public record PayloadProblem(String text, boolean unreadable, boolean unwritable
                     model.type().getName()
                             + " has no member that can be set; add setters, or make it a record");
         }
+        ContainerMembers.loss(model).ifPresent(losses::add);
         model.readOnly().forEach(property -> losses.add(property.readOnly(model.type())));
         for (Class<?> one : model.subtypes().cases().values()) {
             Converter converter = rules.converter(one, true);

@@ -81,7 +81,9 @@ public class PlainRules extends MappingRules {
                 || TemporalAccessor.class.isAssignableFrom(plain)) {
             return TEXT;
         }
-        return Iterable.class.isAssignableFrom(plain) ? ITEMS : null;
+        return Iterable.class.isAssignableFrom(plain) && ContainerMembers.of(plain).isEmpty()
+                ? ITEMS
+                : null;
     }
 
     @Override

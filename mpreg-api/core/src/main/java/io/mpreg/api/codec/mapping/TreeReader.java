@@ -68,12 +68,15 @@ public final class TreeReader {
         }
         ClassModel model = rules.model(raw);
         return switch (model.kind()) {
-            case ANY -> instance(tree, raw);
+            case ANY -> raw == Object.class ? rules.untyped(tree) : instance(tree, raw);
             case SCALAR ->
                     tree instanceof Map && raw.isRecord()
                             ? object(tree, type, model)
                             : instance(model.scalar().read().run(tree), raw);
-            case ENUM -> constant(tree, raw);
+            case ENUM -> {
+                CaseTags.check(tree, model, rules);
+                yield constant(tree, raw);
+            }
             case OPTIONAL -> holder(raw, value(tree, GenericTypes.item(type), member));
             case ARRAY -> array(tree, GenericTypes.item(type), member);
             case COLLECTION -> collection(tree, GenericTypes.item(type), model);
@@ -81,6 +84,7 @@ public final class TreeReader {
             case ENTRY -> instance(entry(tree, type, member), raw);
             case ENCODED -> throw new JsonException(PayloadProblem.unsupported(model));
             case OBJECT, FOREIGN -> {
+                CaseTags.check(tree, model, rules);
                 Class<?> chosen = model.subtypes().cases().isEmpty() ? raw : choose(tree, model);
                 yield chosen == raw
                         ? object(tree, type, model)
@@ -151,14 +155,17 @@ public final class TreeReader {
                                                 .tags()
                                                 .getOrDefault(subtypes.key(), one.getSimpleName()))
                         .toList();
-        throw new JsonException(
+        String reason =
                 (tag == null && tree instanceof Map
                                 ? "the field '" + subtypes.key() + "' must name"
                                 : quoted(tag == null ? tree : tag) + " is not")
                         + " a case of "
                         + model.type().getName()
                         + ", which has "
-                        + String.join(", ", names));
+                        + String.join(", ", names);
+        throw tag != null && CaseTags.namesOtherCase(tag, model, rules)
+                ? JsonException.otherCase(reason)
+                : new JsonException(reason);
     }
 
     private boolean fits(Object tree, Class<?> candidate) {
@@ -266,7 +273,7 @@ public final class TreeReader {
         if (refusal != null) {
             throw new JsonException(refusal);
         }
-        // An Iterable is written as its items by the plain codec and as the argument of a call.
+        // An Iterable of one member is written as its items by the plain codec and in a call.
         boolean items =
                 tree instanceof List
                         && model.parameters().size() == 1

@@ -106,6 +106,9 @@ public final class TreeWriter {
         if (model.kind() == TypeKind.OPTIONAL) {
             return value(content(value), GenericTypes.item(declared), member);
         }
+        if (model.kind() == TypeKind.COLLECTION || model.kind() == TypeKind.MAP) {
+            rules.sentItems(value, model, declared);
+        }
         enter(value);
         Object tree =
                 switch (model.kind()) {
@@ -200,6 +203,9 @@ public final class TreeWriter {
             }
             names.add(name);
         }
+        if (entries.stream().anyMatch(entry -> entry.getKey() == null)) {
+            rules.sentNullKey(declared);
+        }
         Type valueType = GenericTypes.value(declared);
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
         for (int i = 0; i < names.size(); i++) {
@@ -256,7 +262,7 @@ public final class TreeWriter {
             }
             Object tree =
                     field(property.name(), content, property.type(), property.style().converters());
-            if (tree != null || property.style().nulls()) {
+            if (tree != null || property.style().nulls() || model.needsNull(property, content)) {
                 object.put(property.name(), tree);
             }
         }

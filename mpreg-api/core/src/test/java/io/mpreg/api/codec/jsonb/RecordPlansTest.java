@@ -153,7 +153,7 @@ public class RecordPlansTest {
     private final JsonbRules rules = new JsonbRules(null, JsonbRules::construct);
     private final JsonbCodec planned = new JsonbCodec(rules);
     private final Jsonb yasson = rules.converters().open();
-    private final RecordPlans plans = new RecordPlans(rules, new ProviderLimits(rules), yasson);
+    private final RecordPlans plans = new RecordPlans(rules, yasson);
 
     /** A setting turns the plans off, even if it has its default value. */
     private final JsonbCodec general = new JsonbCodec(new JsonbConfig().withFormatting(false));

@@ -55,6 +55,7 @@ public final class ListenerAdapter {
     private final ClientContext context;
     private final String id;
     private final Type type;
+    private final boolean skipsOtherCases;
     private final SignalIds signalIds;
     private final MessageListener<Object> listener;
     private final @Nullable BatchedListener batched;
@@ -89,6 +90,7 @@ public final class ListenerAdapter {
             ClientContext context,
             String id,
             Type type,
+            boolean skipsOtherCases,
             MessageListener<Object> listener,
             SignalIds signalIds) {
         this.signalIds = signalIds;
@@ -96,6 +98,7 @@ public final class ListenerAdapter {
         this.context = context;
         this.id = id;
         this.type = type;
+        this.skipsOtherCases = skipsOtherCases;
         this.listener = listener;
         this.batched = batched(listener);
     }
@@ -367,6 +370,9 @@ public final class ListenerAdapter {
         try {
             body = body(message.payload());
         } catch (RuntimeException e) {
+            if (skipsOtherCases && UnreadablePayload.isOtherCase(e)) {
+                return true;
+            }
             unreadable(message, e);
             return false;
         }

@@ -44,7 +44,8 @@ class SubscriberLifecycleTest {
     }
 
     private ListenerAdapter listener(String id) {
-        return new ListenerAdapter(shared, null, id, Object.class, message -> {}, SignalIds.NONE);
+        return new ListenerAdapter(
+                shared, null, id, Object.class, false, message -> {}, SignalIds.NONE);
     }
 
     @Test
