@@ -43,6 +43,7 @@ import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.queue.MessageForms;
 import io.mpreg.wire.queue.MessageForms.Listing;
 import io.mpreg.wire.queue.MessageForms.Page;
+import io.mpreg.wire.queue.NeverDue;
 import io.mpreg.wire.queue.QueueForms;
 import io.mpreg.wire.queue.StreamForms;
 import java.lang.reflect.Type;
@@ -223,6 +224,7 @@ public final class RemoteQueues implements QueueClient {
         Request request =
                 Request.op("queue.send").whenRefused(failure -> advice.refused(queue, failure));
         if (!QueueCodec.fits(message)) {
+            NeverDue.checkOwnTimes(queue, message, codec.edition());
             return message(request.with("queue", queue), message);
         }
         Payload payload = codec.encode(message.payload());

@@ -2,6 +2,8 @@ package io.mpreg.engine.selector;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.spi.Advice;
+import io.mpreg.wire.text.HyphenatedNames;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.activemq.artemis.selector.filter.BooleanExpression;
@@ -49,6 +51,7 @@ public final class MessageSelector {
         }
         SelectorGrammar grammar = new SelectorGrammar(new SelectorTokens(field, text));
         BooleanExpression condition = grammar.selector();
+        HyphenatedNames.advice(text).ifPresent(advice -> Advice.warn("in a selector, " + advice));
         return new MessageSelector(text.strip(), condition, grammar.slots(), grammar.required());
     }
 

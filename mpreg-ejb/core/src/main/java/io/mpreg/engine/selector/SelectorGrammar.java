@@ -19,6 +19,7 @@ import static org.apache.activemq.artemis.selector.strict.StrictParserConstants.
 import static org.apache.activemq.artemis.selector.strict.StrictParserConstants.XQUERY;
 
 import io.mpreg.api.Headers;
+import io.mpreg.api.spi.Advice;
 import io.mpreg.engine.selector.SelectorTokens.Word;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.activemq.artemis.selector.filter.BooleanExpression;
 import org.apache.activemq.artemis.selector.filter.ConstantExpression;
 import org.apache.activemq.artemis.selector.filter.Expression;
@@ -71,6 +73,10 @@ final class SelectorGrammar {
             Expression expression, Type type, int start, @Nullable RequiredValue required) {
         Term(Expression expression, Type type, int start) {
             this(expression, type, start, null);
+        }
+
+        boolean isValue() {
+            return type == Type.NUMBER || type == Type.STRING;
         }
     }
 
@@ -188,6 +194,10 @@ final class SelectorGrammar {
         if (left.type == Type.HEADER && right.type == Type.HEADER) {
             // Every other comparison ends with a value of the selector's own text.
             checkLimit(++headerPairs, MAX_HEADER_PAIRS, "= and <> between two headers");
+        }
+        if (left.type != right.type && Stream.of(left, right).allMatch(Term::isValue)) {
+            Advice.warn(
+                    "a selector compares a number with a string, which is never true; remove the quotes around a number, and put a name with a hyphen in double quotes");
         }
         return new Comparison(
                 right.type == Type.CONDITION ? typed(left, Type.CONDITION) : left.expression,
@@ -346,7 +356,13 @@ final class SelectorGrammar {
         if (term.expression instanceof PropertyExpression header) {
             return header;
         }
-        throw mistyped(term, Type.HEADER);
+        throw tokens.error(
+                term.start,
+                "this must be "
+                        + Type.HEADER.description
+                        + (term.type == Type.NUMBER
+                                ? "; put one with a hyphen in double quotes"
+                                : ""));
     }
 
     /* A header may have any type. */

@@ -33,6 +33,8 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.queue.NeverDue;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -99,6 +101,7 @@ final class ClientSends {
         }
         CompletableFuture<SendReceipt> outcome;
         try {
+            checkTimes(queue, message);
             outcome = begin(queue, message, checked(message), options, true);
         } catch (MpregLimitException e) {
             throw StoreWait.withCallerTrace(e);
@@ -116,6 +119,7 @@ final class ClientSends {
                 context.traffic().refused();
                 return refused;
             }
+            checkTimes(queue, message);
             return completions.forApplication(
                     context.traffic()
                             .watch(begin(queue, message, checked(message), options, false)));
@@ -152,6 +156,20 @@ final class ClientSends {
                     : completions.forApplication(outcome).toCompletableFuture();
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /* The copy of a publication is not refused for one of its queues, whose owner warns instead. */
+    void checkTimes(String queue, QueueMessage message) {
+        if (NeverDue.isTimed(message)
+                && message.topic().isEmpty()
+                && context.caller().origin() != Caller.Origin.NODE) {
+            NeverDue.check(
+                    queue,
+                    message,
+                    placement.settings(queue),
+                    Instant.ofEpochMilli(shared.millis()),
+                    context.codec().edition());
         }
     }
 

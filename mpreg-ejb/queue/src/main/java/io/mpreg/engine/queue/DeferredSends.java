@@ -27,6 +27,7 @@ import io.mpreg.engine.queue.spi.client.InheritedSend;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.queue.NeverDue;
 import io.mpreg.wire.transaction.TimeLeft;
 import java.lang.System.Logger;
 import java.util.HashMap;
@@ -182,6 +183,13 @@ public final class DeferredSends {
     /** Checks a send, and returns the name of its queue or of a link queue. */
     public String destination(ClientContext context, String queue, QueueMessage message) {
         return sends(context).checkSend(queue, message);
+    }
+
+    /** Tells the sender of a message that would be deleted before it is due. */
+    public void checkTimes(ClientContext context, String queue, QueueMessage message) {
+        if (NeverDue.isTimed(message)) {
+            sends(context).checkTimes(queue, message);
+        }
     }
 
     /** Makes the checks of a send that do not depend on its queue. */

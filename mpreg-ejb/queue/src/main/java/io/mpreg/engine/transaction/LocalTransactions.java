@@ -38,6 +38,7 @@ public final class LocalTransactions implements TransactionClient, EarlyDeclarer
     private final BranchDecisions decisions;
     private final StagedWork staged;
     private final Permissions permissions;
+    private final ClientContext context;
     private final Caller caller;
     private volatile boolean used;
     private volatile boolean lost;
@@ -50,6 +51,7 @@ public final class LocalTransactions implements TransactionClient, EarlyDeclarer
         this.decisions = engine.decisions;
         this.staged = new StagedWork(engine.services, engine.clock, context.caller());
         this.permissions = context.permissions();
+        this.context = context;
         this.caller = context.caller();
     }
 
@@ -61,6 +63,7 @@ public final class LocalTransactions implements TransactionClient, EarlyDeclarer
         } else {
             runner.check(caller, operation);
         }
+        runner.checkTimes(context, operation);
     }
 
     @Override

@@ -76,6 +76,16 @@ final class OperationRunner {
         }
     }
 
+    /**
+     * Checks a send's times by the edition of its own client. The later steps have only the caller,
+     * and refuse nothing for them.
+     */
+    void checkTimes(ClientContext client, DeferredOperation operation) {
+        if (operation instanceof DeferredOperation.Send send) {
+            queues.checkTimes(client, send.queue(), send.message());
+        }
+    }
+
     /** Checks an acknowledgement. Its queue checks later that the sender has got the delivery. */
     void check(Caller sender, Acknowledgement acknowledgement) {
         int longest =

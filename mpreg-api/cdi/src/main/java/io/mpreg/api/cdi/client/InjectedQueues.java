@@ -34,6 +34,7 @@ import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.stream.StreamStart;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.wire.queue.NeverDue;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
@@ -135,6 +136,8 @@ final class InjectedQueues implements QueueClient {
 
     @Override
     public SendReceipt send(String queue, QueueMessage message) {
+        // Over a connection, the node does not know the edition of a transaction's send.
+        NeverDue.checkOwnTimes(queue, message, node.application().settings().edition());
         node.startup().sendsTo(queue);
         return joining.joins(message.transactions())
                 ? joining.defer(operations -> operations.send(queue, message)).receipt()

@@ -9,6 +9,7 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.wire.queue.NeverDue;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -84,14 +85,24 @@ public record QueueSend(
         // has asked for BROADCAST or QUORUM.
         boolean recorded = queue.streamOrNull() != null && content.topic().isPresent();
         DeliveryTerms given = recorded ? terms.undirected() : terms;
+        DeliveryTerms stored = given.in(queue.settings(), now, ownLife);
+        if (stored.notBefore() > now) {
+            warnIfNeverDue(queue, stored, now);
+        }
         StoredHead head =
                 new StoredHead(
                         queue.number(),
                         id,
                         now,
-                        given.in(queue.settings(), now, ownLife),
+                        stored,
                         deadReason.isEmpty() ? queue.receiversOf(content, additional) : 1);
         return new StoredMessage(head, content, Optional.empty(), origin);
+    }
+
+    private static void warnIfNeverDue(LiveQueue queue, DeliveryTerms stored, long now) {
+        long life = stored.expiresAt() == DeliveryTerms.NEVER ? 0 : stored.expiresAt() - now;
+        NeverDue.problem(stored.notBefore() - now, life, queue.settings().retainTime())
+                .ifPresent(text -> NeverDue.warn(queue.name(), text));
     }
 
     /**
