@@ -27,5 +27,6 @@
     <module name="java.net.http"/>
     <module name="java.sql"/>
     <module name="java.transaction.xa"/>
+    <module name="java.xml"/>
   </dependencies>
 </module>

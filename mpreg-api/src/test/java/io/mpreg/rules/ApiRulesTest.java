@@ -88,6 +88,7 @@ class ApiRulesTest {
                                             "javax.net.ssl..",
                                             "javax.naming..",
                                             "javax.sql..",
+                                            "javax.xml.stream..",
                                             "jakarta.transaction..",
                                             "javax.security.auth..",
                                             "jakarta.annotation.security..",

@@ -46,7 +46,7 @@ public @interface MpregSchedule {
 
     /**
      * The due times as five fields of cron, six with seconds first, or a word such as
-     * {@code @daily}.
+     * {@code @daily}. A dash here or in {@link #every} turns the schedule off.
      */
     String cron() default "";
 

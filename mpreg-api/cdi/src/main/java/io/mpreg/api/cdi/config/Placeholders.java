@@ -6,20 +6,17 @@ import io.mpreg.wire.text.SavedText;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * The expansion of <code>${key}</code> and <code>${key:default}</code> in the members of
- * annotations.
+ * The expansion of placeholders in the members of annotations, by the grammar of MicroProfile
+ * Config: <code>${key}</code> and <code>${key:default}</code>, where key and default may have
+ * placeholders themselves, and <code>\${</code> for the two characters.
  *
  * @param configuration returns the value of a key, if it is set
  */
 public record Placeholders(Function<String, Optional<String>> configuration) {
 
-    private static final Pattern PLACEHOLDER =
-            Pattern.compile("\\$\\{([^${}:]+)(?::((?:[^${}]|\\{[^${}]*})*+))?}");
+    private static final String OPENING = "${";
 
     /**
      * Returns a member's text with the values of its placeholders. An empty value counts as not
@@ -37,46 +34,79 @@ public record Placeholders(Function<String, Optional<String>> configuration) {
      * @param literal accepts the text between the braces of those that stay
      */
     public String expand(String member, String text, Predicate<String> literal) {
-        String expanded =
-                PLACEHOLDER
-                        .matcher(text)
-                        .replaceAll(
-                                found ->
-                                        Matcher.quoteReplacement(
-                                                found.group(2) == null
-                                                                && literal.test(found.group(1))
-                                                        ? found.group()
-                                                        : SavedText.strip(value(member, found))));
-        if (PLACEHOLDER.matcher(text).replaceAll("").contains("${")) {
-            throw MpregRequestException.field(
-                    member,
-                    "it is '" + text + "'; write a placeholder as ${key} or ${key:default}");
+        return replaced(member, text, literal).strip();
+    }
+
+    private String replaced(String member, String text, Predicate<String> literal) {
+        StringBuilder expanded = new StringBuilder();
+        int at = 0;
+        for (int open = text.indexOf(OPENING); open >= 0; open = text.indexOf(OPENING, at)) {
+            int inner = open + OPENING.length();
+            if (open > at && text.charAt(open - 1) == '\\') {
+                expanded.append(text, at, open - 1).append(OPENING);
+                at = inner;
+                continue;
+            }
+            int close = find('}', text, inner);
+            if (close < 0) {
+                throw malformed(member, text);
+            }
+            expanded.append(text, at, open)
+                    .append(value(member, text.substring(inner, close), literal));
+            at = close + 1;
         }
-        return expanded.strip();
+        return expanded.append(text, at, text.length()).toString();
+    }
+
+    /** Returns the position of a character outside further braces, or -1. */
+    private static int find(char wanted, String text, int from) {
+        int depth = 0;
+        for (int at = from; at < text.length(); at++) {
+            char found = text.charAt(at);
+            if (found == wanted && depth == 0) {
+                return at;
+            }
+            depth += found == '{' ? 1 : found == '}' ? -1 : 0;
+        }
+        return -1;
     }
 
     /** Returns whether a text is nothing but one placeholder. */
     public static boolean isOne(String text) {
-        return PLACEHOLDER.matcher(text).matches();
+        return text.startsWith(OPENING) && find('}', text, OPENING.length()) == text.length() - 1;
     }
 
-    private String value(String member, MatchResult placeholder) {
-        String key = placeholder.group(1);
+    /* A default is expanded only if it is needed. */
+    private String value(String member, String inner, Predicate<String> literal) {
+        int colon = find(':', inner, 0);
+        String name = colon < 0 ? inner : inner.substring(0, colon);
+        if (colon < 0 && !name.isEmpty() && literal.test(name)) {
+            return OPENING + name + "}";
+        }
+        String key = replaced(member, name, any -> false);
+        if (key.isBlank()) {
+            throw malformed(member, OPENING + inner + "}");
+        }
+        Optional<String> value = lookUp(member, key);
+        if (value.isEmpty() && colon < 0) {
+            throw MpregRequestException.field(
+                    member,
+                    key + " is not set; set it, or give a default as in ${" + key + ":...}");
+        }
+        return SavedText.strip(
+                value.orElseGet(() -> replaced(member, inner.substring(colon + 1), literal)));
+    }
+
+    private Optional<String> lookUp(String member, String key) {
         try {
-            return configuration
-                    .apply(key)
-                    .filter(value -> !value.isBlank())
-                    .or(() -> Optional.ofNullable(placeholder.group(2)))
-                    .orElseThrow(
-                            () ->
-                                    MpregRequestException.field(
-                                            member,
-                                            key
-                                                    + " is not set; set it, or give a default as in ${"
-                                                    + key
-                                                    + ":...}"));
+            return configuration.apply(key).filter(value -> !value.isBlank());
         } catch (MpregConfigException e) {
             throw MpregRequestException.field(member, String.valueOf(e.getMessage()));
         }
+    }
+
+    private static MpregRequestException malformed(String member, String text) {
+        return MpregRequestException.field(
+                member, "it is '" + text + "'; write a placeholder as ${key} or ${key:default}");
     }
 }

@@ -1,10 +1,14 @@
 package io.mpreg.api.cdi.expression;
 
 import io.mpreg.api.cache.CacheKey;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.wire.Mistakes;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param parts the literals and placeholders, in order
  */
 public record KeyExpression(List<Part> parts) {
+
+    private static final String EMPTY = CacheKey.segment("");
+    private static final Set<String> MISSING = Set.of(EMPTY, CacheKey.segment(null));
 
     /** A literal or a placeholder. */
     interface Part {
@@ -167,6 +174,30 @@ public record KeyExpression(List<Part> parts) {
      */
     public String segments(@Nullable Object[] arguments) {
         return text(arguments, CacheKey::segment);
+    }
+
+    /**
+     * Returns the {@link #segments} of a topic or lock, for which a missing value is a mistake.
+     *
+     * @param subject the annotation, for the message
+     * @throws io.mpreg.api.MpregRequestException for such a value, if the edition refuses it
+     */
+    public String name(@Nullable Object[] arguments, Supplier<String> subject, Edition edition) {
+        StringBuilder name = new StringBuilder();
+        for (Part part : parts) {
+            String text = part.text(arguments, CacheKey::segment);
+            if (part instanceof Placeholder at && MISSING.contains(text)) {
+                String source = at.path().source();
+                Mistakes.report(
+                        edition,
+                        subject.get(),
+                        source,
+                        "%s is %s, so the name has '%s' in its place; give it a value"
+                                .formatted(source, text.equals(EMPTY) ? "empty" : "null", text));
+            }
+            name.append(text);
+        }
+        return name.toString();
     }
 
     /**

@@ -92,6 +92,11 @@ public final class LockedCalls {
         return problems.texts();
     }
 
+    /** Returns a warning for each method whose lock may not protect its entities. */
+    public List<String> warnings() {
+        return EntityCaches.warnings(methods.keySet());
+    }
+
     /** Runs a call under its lock. */
     public @Nullable Object intercept(InvocationContext call, boolean outside) throws Exception {
         LockedMethod method = methodOf(call.getMethod());
@@ -117,7 +122,7 @@ public final class LockedCalls {
     private @Nullable Object under(
             LockedMethod method, Method member, @Nullable Object[] arguments, Callable<?> work)
             throws Exception {
-        LockSpec spec = method.spec(arguments, node.application().settings().dev());
+        LockSpec spec = method.spec(arguments, node.application().settings());
         List<Object> ofThread = List.of(Thread.currentThread(), spec.name());
         List<Object> ofTransaction = List.of(this, spec.name());
         Grant grant =

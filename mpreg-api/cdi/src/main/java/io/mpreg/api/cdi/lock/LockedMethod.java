@@ -1,6 +1,8 @@
 package io.mpreg.api.cdi.lock;
 
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.expression.KeyExpression;
 import io.mpreg.api.lock.LockSpec;
 import io.mpreg.api.lock.MpregLocked;
@@ -20,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param terms its times, under a sample of its names
  * @param leavesThread whether Fault Tolerance runs it on another thread
  */
-record LockedMethod(KeyExpression name, LockSpec terms, boolean ownTtl, boolean leavesThread) {
+record LockedMethod(
+        String place, KeyExpression name, LockSpec terms, boolean ownTtl, boolean leavesThread) {
 
     private static final int MAX_NAME = 200;
     private static final int KEPT_OF_LONG_NAME = 64;
@@ -50,6 +53,7 @@ record LockedMethod(KeyExpression name, LockSpec terms, boolean ownTtl, boolean 
         LockSpec terms = LockSpec.of(sample).waitFor(duration("waitFor", annotation.waitFor()));
         boolean ownTtl = !annotation.ttl().isEmpty();
         return new LockedMethod(
+                DefinitionErrors.name(method),
                 name,
                 ownTtl ? terms.ttl(duration("ttl", annotation.ttl())) : terms,
                 ownTtl,
@@ -66,15 +70,15 @@ record LockedMethod(KeyExpression name, LockSpec terms, boolean ownTtl, boolean 
     }
 
     /** Returns the request of a call. A long name keeps its start, by which rules match it. */
-    LockSpec spec(@Nullable Object[] arguments, boolean dev) {
-        String whole = name.segments(arguments);
+    LockSpec spec(@Nullable Object[] arguments, ApplicationSettings settings) {
+        String whole = name.name(arguments, () -> "the lock of " + place, settings.edition());
         return new LockSpec(
                 NameCharacters.length(whole) <= MAX_NAME
                         ? whole
                         : whole.substring(0, whole.offsetByCodePoints(0, KEPT_OF_LONG_NAME))
                                 + "="
                                 + Sha256.hex(whole.getBytes(StandardCharsets.UTF_8)),
-                dev && !ownTtl ? DEV_TTL : terms.ttl(),
+                settings.dev() && !ownTtl ? DEV_TTL : terms.ttl(),
                 terms.waitFor());
     }
 }

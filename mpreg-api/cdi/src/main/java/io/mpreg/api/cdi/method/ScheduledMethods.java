@@ -100,11 +100,7 @@ final class ScheduledMethods {
                         return;
                     }
                     try {
-                        // As in Spring.
-                        if (placeholders
-                                .expand("cron", found.annotation().cron())
-                                .strip()
-                                .equals("-")) {
+                        if (DeclaredSchedule.isOff(found.annotation(), placeholders)) {
                             return;
                         }
                         DeclaredSchedule schedule =

@@ -88,9 +88,8 @@ public record Expansion(Placeholders placeholders) implements MpregServices.Sour
             return text;
         }
         String member = annotation.annotationType().getSimpleName() + "." + name;
-        if (FREE_TEXT.matcher(member).matches()
-                && !Edition.read(placeholders.configuration())
-                        .has(EditionOption.TEXT_PLACEHOLDERS)) {
+        boolean free = FREE_TEXT.matcher(member).matches();
+        if (free && !has(EditionOption.TEXT_PLACEHOLDERS)) {
             return text;
         }
         try {
@@ -102,7 +101,7 @@ public record Expansion(Placeholders placeholders) implements MpregServices.Sour
                                     && KEYS.matcher(member).matches()
                                     && KeyExpression.namesParameter(key, method));
         } catch (MpregRequestException e) {
-            if (FREE_TEXT.matcher(member).matches()) {
+            if (free && !has(EditionOption.STRICT_CHECKS)) {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "@{0} is taken literally as {1}: {2}",
@@ -117,5 +116,9 @@ public record Expansion(Placeholders placeholders) implements MpregServices.Sour
             }
             throw e;
         }
+    }
+
+    private boolean has(EditionOption option) {
+        return Edition.read(placeholders.configuration()).has(option);
     }
 }

@@ -30,11 +30,20 @@ public record DeclaredSchedule(ScheduleSpec spec, MpregConsumer consumer) {
     /** The types as which a method can take the due time. */
     public static final List<Class<?>> DUE_TYPES = List.of(Instant.class, ZonedDateTime.class);
 
+    private static final String OFF = "-";
+
     /** Returns the name of a method's schedule. */
     public static String name(MpregSchedule annotation, Class<?> bean, Method method) {
         return annotation.name().isEmpty()
                 ? (bean.getName() + "." + method.getName()).replace('$', '.')
                 : annotation.name();
+    }
+
+    /** Returns whether its time is a dash, which turns it off as in Spring. */
+    public static boolean isOff(MpregSchedule annotation, Placeholders placeholders) {
+        String cron = placeholders.expand("cron", annotation.cron());
+        return cron.equals(OFF)
+                || (cron.isEmpty() && placeholders.expand("every", annotation.every()).equals(OFF));
     }
 
     /**

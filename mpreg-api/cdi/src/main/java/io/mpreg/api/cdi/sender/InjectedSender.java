@@ -39,7 +39,9 @@ public record InjectedSender<T>(
         }
         return target.isTopic()
                 ? client.topics().publish(publication(value)).messageId()
-                : client.queues().send(target.nameFor(value), message(value)).messageId();
+                : client.queues()
+                        .send(target.nameFor(value, client.edition()), message(value))
+                        .messageId();
     }
 
     private QueueMessage message(T value) {
@@ -55,7 +57,7 @@ public record InjectedSender<T>(
                         : CopyOptions.NONE.deliverAt(
                                 client.clock().instant().plus(Millis.bounded(delay)));
         Publication publication =
-                Publication.on(target.nameFor(value))
+                Publication.on(target.nameFor(value, client.edition()))
                         .payload(value)
                         .guarantee(Guarantee.AT_LEAST_ONCE)
                         .headers(new Headers(headers))

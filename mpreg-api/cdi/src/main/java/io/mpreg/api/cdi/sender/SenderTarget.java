@@ -2,10 +2,10 @@ package io.mpreg.api.cdi.sender;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cdi.expression.KeyExpression;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.name.TopicGrammar;
 import java.io.Serializable;
-import org.jspecify.annotations.Nullable;
 
 /** The queue or topic of a sender, checked against its type. Immutable. */
 public final class SenderTarget implements Serializable {
@@ -40,7 +40,7 @@ public final class SenderTarget implements Serializable {
             throw MpregRequestException.field("value", String.valueOf(e.getMessage()));
         }
         if (topic) {
-            TopicGrammar.checkTopic(nameFor(null));
+            TopicGrammar.checkTopic(expression.segments(new Object[1]));
         }
     }
 
@@ -48,8 +48,8 @@ public final class SenderTarget implements Serializable {
         return topic;
     }
 
-    String nameFor(@Nullable Object value) {
-        return expression.segments(new @Nullable Object[] {value});
+    String nameFor(Object value, Edition edition) {
+        return topic ? expression.name(new Object[] {value}, this::toString, edition) : name;
     }
 
     private Object readResolve() {
