@@ -21,6 +21,7 @@ import io.mpreg.api.cdi.monitor.MonitorBeans;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.payload.Cases;
 import io.mpreg.api.cdi.payload.DeclaredPayloads;
 import io.mpreg.api.cdi.payload.SuppliedCodec;
 import io.mpreg.api.cdi.rewrite.AnnotationRewriter;
@@ -155,7 +156,7 @@ public class MpregExtension implements Extension {
         this.gate = new StartGate(ejbUsers, node, transactions::callClean);
         this.client = new InjectedClient(node, transactions);
         this.observed = new ObservedCalls(transactions);
-        this.cacheCalls = new CacheCalls(node, cacheMethods, transactions);
+        this.cacheCalls = new CacheCalls(node, cacheMethods, transactions, codec::rules);
         this.rewriter = new AnnotationRewriter(() -> Configuration.from(configuration.get()));
         this.locked = new LockedCalls(node, client.locks(), transactions, rewriter);
         this.methods = new ServedMethods(transactions, observed, locked);
@@ -378,7 +379,7 @@ public class MpregExtension implements Extension {
             }
         }
         if (isUsed() || codec.isPresent()) {
-            checkPayloads(validation);
+            checkDeclarations(validation);
         }
         if (isUsed()) {
             Function<String, Optional<String>> keys = configuration.get();
@@ -389,6 +390,7 @@ public class MpregExtension implements Extension {
             methods.declareBindings(node);
             // No error, because a key of the server may be meant for another application.
             rewriter.unknownKeys().forEach(MpregExtension::warn);
+            locked.warnings().forEach(MpregExtension::warn);
         }
     }
 
@@ -396,20 +398,32 @@ public class MpregExtension implements Extension {
         LOG.log(System.Logger.Level.WARNING, "{0}", text);
     }
 
-    private void checkPayloads(AfterDeploymentValidation validation) {
+    private void checkDeclarations(AfterDeploymentValidation validation) {
         try {
-            boolean lenient = !editionToDeploy().has(EditionOption.TYPED_PAYLOADS);
-            codec.rules()
-                    .map(payloads::check)
-                    .orElse(List.of())
-                    .forEach(
-                            lenient
-                                    ? MpregExtension::warn
-                                    : text ->
-                                            validation.addDeploymentProblem(
-                                                    new DeploymentException(text)));
+            Edition edition = editionToDeploy();
+            Cases cases = new Cases(codec.rules(), edition);
+            report(
+                    cases.rules().map(rules -> payloads.check(rules, cases)).orElse(List.of()),
+                    edition.has(EditionOption.TYPED_PAYLOADS),
+                    validation);
+            report(
+                    Stream.concat(payloads.mistakes(cases).stream(), methods.mistakes().stream())
+                            .toList(),
+                    edition.has(EditionOption.STRICT_CHECKS),
+                    validation);
         } catch (MpregConfigException | DeploymentException e) {
             validation.addDeploymentProblem(e);
+        }
+    }
+
+    private static void report(
+            List<String> problems, boolean refused, AfterDeploymentValidation validation) {
+        for (String text : problems) {
+            if (refused) {
+                validation.addDeploymentProblem(new DeploymentException(text));
+            } else {
+                warn(text);
+            }
         }
     }
 

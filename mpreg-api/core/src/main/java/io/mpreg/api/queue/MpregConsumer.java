@@ -18,6 +18,9 @@ import java.lang.annotation.Target;
  * public void print(Order order) { ... }
  * }</pre>
  *
+ * <p>Methods with the same queue, group and selector that take cases of one sealed type are one
+ * consumer, which gives each message to the method of its case.
+ *
  * <p><b>Threads.</b> Up to {@link #concurrency} calls run at a time, each with a request context
  * and the message's {@linkplain io.mpreg.api.Correlation correlation id}.
  *

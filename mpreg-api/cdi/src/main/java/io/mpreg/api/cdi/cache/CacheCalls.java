@@ -5,10 +5,12 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.CacheWork;
+import io.mpreg.api.codec.mapping.MappingRules;
 import jakarta.interceptor.InvocationContext;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,11 +32,15 @@ public final class CacheCalls {
     private final CachedCalls cachedCalls;
 
     public CacheCalls(
-            NodeTracker node, CacheMethods methods, ApplicationTransactions transactions) {
+            NodeTracker node,
+            CacheMethods methods,
+            ApplicationTransactions transactions,
+            Supplier<Optional<MappingRules>> rules) {
         this.transactions = transactions;
         this.node = node;
         this.methods = methods;
-        this.cachedCalls = new CachedCalls(node, transactions);
+        this.cachedCalls =
+                new CachedCalls(node, transactions, new ResultForms(node::application, rules));
     }
 
     /** Intercepts a call of a cached method. */

@@ -13,18 +13,19 @@ import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.CacheWork;
-import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.cache.UnreadableEntries;
 import io.mpreg.wire.text.LogText;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,14 +38,25 @@ final class CachedCalls {
 
     private static final System.Logger LOG = System.getLogger(CachedCalls.class.getName());
 
+    /** The ends of another caller's load that say nothing about this call. */
+    private static final Set<ErrorCode> FAILED_LOADS =
+            Set.of(ErrorCode.EXECUTION_FAILED, ErrorCode.PAYLOAD_TOO_LARGE);
+
     private final NodeTracker node;
     private final String deployment = UUID.randomUUID().toString();
     private final ApplicationTransactions transactions;
-    private final Map<LoadKey, CompletableFuture<Object>> stages = new ConcurrentHashMap<>();
+    private final ResultForms forms;
+
+    /**
+     * The running asynchronous loads. Each ends with the source of results for its other callers.
+     */
+    private final Map<LoadKey, CompletableFuture<Supplier<@Nullable Object>>> stages =
+            new ConcurrentHashMap<>();
 
     private final UnreadableEntries unreadable = new UnreadableEntries(LOG);
 
-    CachedCalls(NodeTracker node, ApplicationTransactions transactions) {
+    CachedCalls(NodeTracker node, ApplicationTransactions transactions, ResultForms forms) {
+        this.forms = forms;
         this.node = node;
         this.transactions = transactions;
     }
@@ -60,13 +72,16 @@ final class CachedCalls {
         }
     }
 
-    /** Signal for a result whose transaction has not committed. It never reaches the caller. */
-    private static final class RolledBack extends RuntimeException {
+    /**
+     * Signal for a result that only its own caller may have, such as one whose transaction has not
+     * committed. It never reaches a caller.
+     */
+    private static final class Unshared extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
 
-        RolledBack() {
-            super("the method's transaction has not committed", null, false, false);
+        Unshared() {
+            super("the result is not cached", null, false, false);
         }
     }
 
@@ -87,15 +102,17 @@ final class CachedCalls {
     }
 
     /** One run of a method as a cache loader. Only a run on the caller's thread is recorded. */
-    private static final class Load {
+    private final class Load {
         private final Target method;
         private final CachedMethod cached;
+        private final String key;
         private final Thread caller = Thread.currentThread();
         private boolean ran;
         private @Nullable Exception failure;
         private @Nullable Object result;
 
-        Load(Target method, CachedMethod cached) {
+        Load(Target method, CachedMethod cached, String key) {
+            this.key = key;
             this.method = method;
             this.cached = cached;
         }
@@ -103,8 +120,7 @@ final class CachedCalls {
         @Nullable Object runUncached() throws Exception {
             ran = true;
             try {
-                Object returned = method.call();
-                result = returned instanceof Optional<?> held ? held.orElse(null) : returned;
+                result = cached.content(method.call());
                 return result;
             } catch (Exception e) {
                 failure = e;
@@ -112,19 +128,24 @@ final class CachedCalls {
             }
         }
 
-        @Nullable Object run() throws Exception {
+        /** Returns the form to store. */
+        Value run() throws Exception {
             if (!caller.equals(Thread.currentThread())) {
                 // A refresh in the background.
-                return new Load(method, cached).run();
+                return new Load(method, cached, key).run();
             }
             runUncached();
             if (method.rolledBack().getAsBoolean()) {
-                throw new RolledBack();
+                throw new Unshared();
             }
             if (result == null && !cached.cacheNull()) {
                 throw new UncachedNull();
             }
-            return result;
+            return form(cached, key, result).orElseThrow(Unshared::new);
+        }
+
+        boolean hasResult() {
+            return ran && failure == null;
         }
     }
 
@@ -140,8 +161,18 @@ final class CachedCalls {
         if (cached.async()) {
             return callAsync(cache.get(), key, cached, options, method);
         }
-        Object value = value(cache.get(), key, cached, options, new Load(method, cached));
-        return cached.optional() ? Optional.ofNullable(value) : value;
+        return cached.result(
+                value(cache.get(), key, cached, options, new Load(method, cached, key)));
+    }
+
+    /** Returns the form in which a result is stored and shared, if it has one. */
+    private Optional<Value> form(CachedMethod cached, String key, @Nullable Object content) {
+        try {
+            return forms.of(cached, content);
+        } catch (MpregException e) {
+            logNotCached(cached, key, e);
+            return Optional.empty();
+        }
     }
 
     private Optional<CacheClient> reachable(String region) {
@@ -156,21 +187,24 @@ final class CachedCalls {
             CacheClient cache, String key, CachedMethod cached, PutOptions options, Load load)
             throws Exception {
         try {
-            Object found = getOrLoad(cache, key, options, load);
+            Value found = getOrLoad(cache, key, options, load);
+            if (load.hasResult()) {
+                return load.result;
+            }
             try {
-                return found instanceof Value value ? value.as(cached.type()) : found;
+                return found == null ? null : found.as(cached.type());
             } catch (RuntimeException e) {
                 dropUnreadable(cache, key, e);
             }
             if (!load.ran) {
                 getOrLoad(cache, key, options, load);
             }
-            return load.ran && load.failure == null ? load.result : load.runUncached();
+            return load.hasResult() ? load.result : load.runUncached();
         } catch (MpregException e) {
             if (load.failure != null) {
                 throw load.failure;
             }
-            if (e.getCause() instanceof RolledBack) {
+            if (e.getCause() instanceof Unshared) {
                 return load.ran ? load.result : load.runUncached();
             }
             if (e.getCause() instanceof UncachedNull) {
@@ -180,37 +214,33 @@ final class CachedCalls {
                 logNotCached(cached, key, e);
                 return load.result;
             }
-            if (e instanceof MpregUnavailableException) {
+            if (e.code() == ErrorCode.EXECUTION_FAILED
+                    && e.getCause() instanceof Exception own
+                    && cached.mayThrow(own)
+                    && !(own instanceof InterruptedException || own instanceof MpregException)) {
+                // The answer of the method to the caller whose load this one has waited for.
+                throw own;
+            }
+            if (e instanceof MpregUnavailableException || FAILED_LOADS.contains(e.code())) {
                 return load.runUncached();
             }
-            throw sharedFailure(e);
+            throw e;
         }
     }
 
-    /** Returns the entry as a {@link Value}, or the object that this caller has loaded. */
-    @SuppressWarnings({"unchecked", "rawtypes"}) // the region does not cast the loaded value
-    private @Nullable Object getOrLoad(
+    private @Nullable Value getOrLoad(
             CacheClient cache, String key, PutOptions options, Load load) {
-        Class<Object> type = (Class) Value.class;
-        CacheLoader<Object> loader = name -> load.run();
+        CacheLoader<Value> loader = name -> load.run();
         Optional<CacheWork> work = transactions.cacheWork(null);
         return work.isPresent()
-                ? work.get().getOrLoad(cache, key, type, loader, options)
-                : cache.getOrLoad(key, type, loader, options);
+                ? work.get().getOrLoad(cache, key, Value.class, loader, options)
+                : cache.getOrLoad(key, Value.class, loader, options);
     }
 
     /** Removes an entry that the codec cannot decode as the method's type. */
     private void dropUnreadable(CacheClient cache, String key, RuntimeException failure) {
         unreadable.report(cache.region(), key, failure);
         cache.remove(key);
-    }
-
-    /** Unwraps the failure of another caller's load that this call waited for. */
-    private static Exception sharedFailure(MpregException e) {
-        return e.code() == ErrorCode.EXECUTION_FAILED
-                        && e.getCause() instanceof RuntimeException own
-                ? own
-                : e;
     }
 
     private static void logNotCached(CachedMethod cached, String key, Exception e) {
@@ -233,8 +263,7 @@ final class CachedCalls {
                 try {
                     Object value = found.value().get().as(cached.type());
                     found.reservation().ifPresent(old -> refresh(old, key, cached, method));
-                    return CompletableFuture.completedFuture(
-                            cached.optional() ? Optional.ofNullable(value) : value);
+                    return CompletableFuture.completedFuture(cached.result(value));
                 } catch (RuntimeException e) {
                     found.reservation().ifPresent(CacheReservation::close);
                     dropUnreadable(cache, key, e);
@@ -249,11 +278,13 @@ final class CachedCalls {
         }
         CacheReservation reservation = found.reservation().get();
         LoadKey shared = new LoadKey(cached.region(), key, reservation.generation());
-        CompletableFuture<Object> mine = new CompletableFuture<>();
-        CompletableFuture<Object> others = stages.putIfAbsent(shared, mine);
+        CompletableFuture<Supplier<@Nullable Object>> mine = new CompletableFuture<>();
+        CompletableFuture<Supplier<@Nullable Object>> others = stages.putIfAbsent(shared, mine);
+        CompletableFuture<Object> answer = new CompletableFuture<>();
         if (others != null) {
             reservation.close();
-            return others.copy();
+            var unused = others.whenComplete((results, failure) -> end(answer, results, failure));
+            return answer;
         }
         CompletionStage<?> stage;
         try {
@@ -266,11 +297,32 @@ final class CachedCalls {
         }
         stage.whenComplete(
                 (value, failure) -> {
-                    keep(reservation, key, cached, method, value, failure);
-                    stages.remove(shared, mine);
-                    end(mine, value, failure);
+                    Optional<Value> form = Optional.empty();
+                    try {
+                        form = keep(reservation, key, cached, method, value, failure);
+                    } finally {
+                        stages.remove(shared, mine);
+                        if (failure == null) {
+                            mine.complete(copies(cached, form, value));
+                        } else {
+                            mine.completeExceptionally(failure);
+                        }
+                        end(answer, () -> value, failure);
+                    }
                 });
-        return mine.copy();
+        return answer;
+    }
+
+    /** Returns the source of results that their callers may change, if the result has a form. */
+    private static Supplier<@Nullable Object> copies(
+            CachedMethod cached, Optional<Value> form, @Nullable Object result) {
+        return () -> {
+            try {
+                return form.isPresent() ? cached.result(form.get().as(cached.type())) : result;
+            } catch (MpregException unreadable) {
+                return result;
+            }
+        };
     }
 
     private CacheLookup getOrReserve(CacheClient cache, String key, PutOptions options) {
@@ -281,7 +333,7 @@ final class CachedCalls {
     }
 
     /** Runs the method to refresh an old entry. If that fails, the next call tries again. */
-    private static void refresh(
+    private void refresh(
             CacheReservation reservation, String key, CachedMethod cached, Target method) {
         try {
             ((CompletionStage<?>) Objects.requireNonNull(method.call()))
@@ -294,31 +346,38 @@ final class CachedCalls {
         }
     }
 
-    private static void keep(
+    /** Stores the result of a stage if it may be stored, and returns its form. */
+    private Optional<Value> keep(
             CacheReservation reservation,
             String key,
             CachedMethod cached,
             Target method,
             @Nullable Object value,
             @Nullable Throwable failure) {
-        Object held = value instanceof Optional<?> optional ? optional.orElse(null) : value;
+        Object held = cached.content(value);
+        Optional<Value> form = Optional.empty();
         try (reservation) {
-            if (failure == null
-                    && !method.rolledBack().getAsBoolean()
-                    && (held != null || cached.cacheNull())) {
-                reservation.keep(held);
+            if (failure == null && (held != null || cached.cacheNull())) {
+                form = form(cached, key, held);
+            }
+            if (form.isPresent() && !method.rolledBack().getAsBoolean()) {
+                reservation.keep(form.get());
             }
         } catch (MpregException e) {
             logNotCached(cached, key, e);
         }
+        return form;
     }
 
+    /* A dependent stage would wrap the failure, which the method's own stage does not. */
     private static void end(
-            CompletableFuture<Object> mine, @Nullable Object value, @Nullable Throwable failure) {
+            CompletableFuture<Object> answer,
+            Supplier<@Nullable Object> result,
+            @Nullable Throwable failure) {
         if (failure == null) {
-            mine.complete(value);
+            answer.complete(result.get());
         } else {
-            mine.completeExceptionally(Futures.unwrap(failure));
+            answer.completeExceptionally(failure);
         }
     }
 

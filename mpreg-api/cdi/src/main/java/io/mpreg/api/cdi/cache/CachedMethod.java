@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.cache;
 
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.PutOptions;
+import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.expression.KeyExpression;
 import io.mpreg.api.codec.mapping.GenericTypes;
@@ -15,7 +16,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parsed {@link MpregCached} annotation of a method.
  *
+ * @param place the method's readable name
+ * @param thrown the exceptions that it declares
  * @param region the region of the entry
  * @param key the key of the entry
  * @param mistake present if the key is a constant that names a parameter
@@ -38,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * @param latest the options of the latest call, which most calls can reuse
  */
 record CachedMethod(
+        String place,
+        List<Class<?>> thrown,
         String region,
         KeyExpression key,
         Optional<MistakenKey> mistake,
@@ -50,6 +59,13 @@ record CachedMethod(
         boolean optional,
         boolean cacheNull,
         AtomicReference<@Nullable Marked> latest) {
+
+    /** The values that are stored as null. */
+    private static final Map<Type, Object> EMPTY =
+            Map.of(
+                    OptionalInt.class, OptionalInt.empty(),
+                    OptionalLong.class, OptionalLong.empty(),
+                    OptionalDouble.class, OptionalDouble.empty());
 
     /**
      * The options with the origin of calls of one {@linkplain KeyExpression#distinction
@@ -84,6 +100,8 @@ record CachedMethod(
                         + Arrays.toString(method.getParameterTypes())
                         + annotation.key();
         return new CachedMethod(
+                DefinitionErrors.name(method),
+                List.of(method.getExceptionTypes()),
                 annotation.region(),
                 annotation.key().isEmpty()
                         ? KeyExpression.ofAll(method)
@@ -131,6 +149,25 @@ record CachedMethod(
         return type instanceof ParameterizedType generic
                 ? generic.getActualTypeArguments()[0]
                 : Object.class;
+    }
+
+    /** Returns the part of the method's result that is cached. */
+    @Nullable Object content(@Nullable Object result) {
+        return optional && result instanceof Optional<?> held ? held.orElse(null) : result;
+    }
+
+    /** Returns the method's result for such a part. */
+    @Nullable Object result(@Nullable Object content) {
+        if (optional) {
+            return Optional.ofNullable(content);
+        }
+        return content == null ? EMPTY.get(type) : content;
+    }
+
+    /** Returns whether the method may throw an exception. */
+    boolean mayThrow(Exception failure) {
+        return failure instanceof RuntimeException
+                || thrown.stream().anyMatch(declared -> declared.isInstance(failure));
     }
 
     /** Returns the options for caching the result of a call with these arguments. */

@@ -10,6 +10,7 @@ import io.mpreg.api.cdi.transaction.InboxShare;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.Identity;
+import io.mpreg.client.DeliveryLeases;
 import io.mpreg.client.Receiver;
 import io.mpreg.concurrent.Futures;
 import java.time.Duration;
@@ -31,15 +32,20 @@ record ConsumerCalls(
         NodeTracker node,
         Receiver receiver,
         FailedDeliveries failed,
+        DeliveryLeases leases,
         Duration maxRunTime,
         BusyLocks locks)
         implements ConsumerDispatch.Method {
 
     @Override
+    public int concurrency() {
+        return method.annotation().concurrency();
+    }
+
+    @Override
     public InboxShare.Place awaitDatabase() {
         invoker.hold().await();
-        return method.transaction()
-                .awaitPlace(method.annotation().concurrency(), running::isStopping);
+        return method.transaction().awaitPlace(concurrency(), running::isStopping);
     }
 
     /* A delivery that arrives while the application stops returns to its queue. */

@@ -18,14 +18,16 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The listener of a consumer method. It leases each delivery, keeps the calls within the method's
- * concurrency, and finds threads for them. Deliveries that came in advance wait here in order, and
- * return to their queue if the method turns slow or cannot work.
+ * The listener of a consumer's methods. It leases each delivery, keeps the calls within each
+ * method's concurrency and all within the highest, and finds threads for them. Deliveries that came
+ * in advance wait here in order, and return to their queue if the method turns slow or cannot work.
  *
  * <p>A single call may use the node's thread. Over a connection it never does, because a delivery
  * that waited behind it would time out unseen.
@@ -51,8 +53,8 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
     private final int concurrency;
     private final NodeTracker node;
     private final ClientThreads threads;
-    private final DeliveryLeases leases;
-    private final Method method;
+    private final List<Lane> lanes;
+    private final ToIntFunction<Delivery<Object>> choice;
 
     // Guarded by this.
     private final Prefetch prefetch;
@@ -66,8 +68,12 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
      */
     private final Set<Ulid> givenBack = new HashSet<>();
 
-    /** The consumer method. */
+    /** A consumer method. */
     interface Method {
+        int concurrency();
+
+        DeliveryLeases leases();
+
         /**
          * Waits until the method may take a connection for the inbox. That is no part of its run
          * time.
@@ -86,7 +92,21 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
         FailedDeliveries failed();
     }
 
-    private final class Call {
+    /** A method, and the number of its calls that have a place, which the dispatch guards. */
+    private static final class Lane {
+        final Method method;
+        final int concurrency;
+        int active;
+
+        Lane(Method method) {
+            this.method = method;
+            this.concurrency = method.concurrency();
+        }
+    }
+
+    private static final class Call {
+        final Lane lane;
+        final Method method;
         final Delivery<Object> delivery;
         final DeliveryLeases.Lease lease;
         // Reads the id without converting it to text.
@@ -101,9 +121,11 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
         boolean ended;
         boolean freed;
 
-        Call(Delivery<Object> delivery) {
+        Call(Lane lane, Delivery<Object> delivery) {
+            this.lane = lane;
+            this.method = lane.method;
             this.delivery = delivery;
-            this.lease = leases.open(delivery);
+            this.lease = method.leases().open(delivery);
         }
 
         boolean canReturn() {
@@ -120,13 +142,27 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
         }
     }
 
-    ConsumerDispatch(int concurrency, NodeTracker node, DeliveryLeases leases, Method method) {
-        this.concurrency = concurrency;
+    /**
+     * Creates the listener.
+     *
+     * @param choice returns the position of a delivery's method, or -1 if it has settled the
+     *     delivery
+     */
+    ConsumerDispatch(
+            NodeTracker node,
+            List<? extends Method> methods,
+            ToIntFunction<Delivery<Object>> choice) {
+        this.concurrency = concurrency(methods);
         this.node = node;
         this.threads = node.application().threads();
-        this.leases = leases;
-        this.method = method;
+        this.lanes = methods.stream().map(Lane::new).toList();
+        this.choice = choice;
         this.prefetch = new Prefetch(concurrency, threads::nanos);
+    }
+
+    /** Returns the number of calls that one consumer of some methods makes at once. */
+    static int concurrency(List<? extends Method> methods) {
+        return methods.stream().mapToInt(Method::concurrency).max().orElseThrow();
     }
 
     void attach(Consumer consumer) {
@@ -137,26 +173,51 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
 
     @Override
     public void onDelivery(Delivery<Object> delivery) throws InterruptedException {
-        Call call = new Call(delivery);
+        int chosen = choice.applyAsInt(delivery);
+        if (chosen < 0) {
+            return;
+        }
+        Call call = new Call(lanes.get(chosen), delivery);
         boolean here;
         synchronized (this) {
             if (mayOvertake(call)) {
                 call.release();
                 return;
             }
-            while (waiting.size() >= MAX_WAITING && !method.running().isStopping()) {
+            while (waiting.size() >= MAX_WAITING && !call.method.running().isStopping()) {
                 wait(STALL.toMillis());
             }
-            if (active == concurrency) {
+            if (!waiting.isEmpty() || !takePlace(call)) {
                 call.arrived = threads.nanos();
                 waiting.add(call);
                 watch();
                 return;
             }
-            active++;
             here = concurrency == 1 && prefetch.size() == 0 && node.isDirect();
         }
         start(here ? run(call) : call);
+    }
+
+    private boolean takePlace(Call call) {
+        if (active == concurrency || call.lane.active == call.lane.concurrency) {
+            return false;
+        }
+        active++;
+        call.lane.active++;
+        return true;
+    }
+
+    /** Returns the oldest waiting call, if it has got a place. No later one passes it. */
+    private synchronized @Nullable Call admit() {
+        Call next = waiting.peek();
+        if (next == null || !takePlace(next)) {
+            return null;
+        }
+        waiting.remove();
+        if (waiting.size() == MAX_WAITING - 1) {
+            notifyAll();
+        }
+        return next;
     }
 
     private boolean mayOvertake(Call call) {
@@ -180,7 +241,7 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
                 return;
             }
             call.lease.end();
-            method.failed().postpone(call.delivery, "the application has no thread for it");
+            call.method.failed().postpone(call.delivery, "the application has no thread for it");
             call = advance(call, true, true);
         }
     }
@@ -196,14 +257,18 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
     /** Runs a call, and returns the one that has got its place. */
     @SuppressWarnings("try") // the place only needs closing
     private @Nullable Call run(Call call) {
+        if (lanes.size() > 1) {
+            // Calls of other methods may have waited behind this one.
+            start(admit());
+        }
         boolean called = false;
         Object before = Correlation.enter(call.correlation);
         SignalIds.Call signals = SignalIds.resume(call.signals);
-        try (InboxShare.Place place = method.awaitDatabase()) {
+        try (InboxShare.Place place = call.method.awaitDatabase()) {
             called = !call.isTakenBack() && call.lease.start(() -> overdue(call));
             if (called) {
                 call.begun = prefetch.isDistant() ? threads.nanos() : 0;
-                method.process(call.delivery, () -> end(call));
+                call.method.process(call.delivery, () -> end(call));
             }
         } catch (RuntimeException | Error e) {
             called = false;
@@ -225,7 +290,7 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
 
     /* Its delivery times out and comes again, so a call that never ends must not keep its place. */
     private void overdue(Call call) {
-        start(advance(call, concurrency > 1, true));
+        start(advance(call, call.lane.concurrency > 1, true));
     }
 
     /**
@@ -239,7 +304,7 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
             return null;
         }
         call.freed = true;
-        if (method.failed().isPostponing() || method.running().isStopping()) {
+        if (call.method.failed().isPostponing() || call.method.running().isStopping()) {
             if (prefetch.wasUsed()) {
                 giveBack(0);
                 givenBack.add(call.delivery.messageId());
@@ -248,13 +313,9 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
                 && prefetch.called(call.begun, threads.nanos(), call.delivery.payload().weight())) {
             prefetch.send(prefetch.size());
         }
-        Call next = waiting.poll();
-        if (next == null) {
-            active--;
-        } else if (waiting.size() == MAX_WAITING - 1) {
-            notifyAll();
-        }
-        return next;
+        active--;
+        call.lane.active--;
+        return admit();
     }
 
     private void watch() {

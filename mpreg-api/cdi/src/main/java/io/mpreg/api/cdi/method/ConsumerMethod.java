@@ -9,20 +9,16 @@ import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.lock.BusyLocks;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
-import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.receiver.FailedDeliveries;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
 import io.mpreg.api.jta.MpregTransactions;
-import io.mpreg.api.queue.Consumer;
-import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.MpregAbortOn;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.queue.MpregThrottle;
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.stream.MpregStream;
@@ -38,13 +34,12 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A method with {@link MpregConsumer} or {@link MpregSchedule}. Its concurrency becomes the
- * prefetch, to which {@link Prefetch} adds while the queue is on another node.
+ * A method with {@link MpregConsumer} or {@link MpregSchedule}, which a {@link MethodConsumer}
+ * calls.
  */
 record ConsumerMethod(
         Bean<?> bean,
@@ -58,8 +53,6 @@ record ConsumerMethod(
         FinalFailures finalFailures,
         Input input)
         implements ServedMethod {
-
-    private static final int MAX_ID_NAME = 80;
 
     /**
      * The part of a delivery that a method takes.
@@ -208,51 +201,8 @@ record ConsumerMethod(
                 : MethodRole.CONSUMER;
     }
 
-    @Override
-    public TrackedRegistration<Consumer> tracked(
-            BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver) {
-        ConsumerSpec spec = declared.consumer(annotation).selector(selector);
-        return new TrackedRegistration<>(
-                "consumer "
-                        + DefinitionErrors.name(signature.method())
-                        + " of queue "
-                        + annotation.queue(),
-                (client, id) ->
-                        consume(
-                                client.queues(),
-                                spec.id(id.orElseGet(() -> newId(node))),
-                                input.type(),
-                                listener(invoker, running, node, receiver)));
-    }
-
-    /*
-     * The id names the method for operators. With the parentheses, a broadcast does not wait for the
-     * consumer once it is gone; over a connection it does, because the client comes back.
-     */
-    private String newId(NodeTracker node) {
-        Method method = signature.method();
-        String name = method.getDeclaringClass().getSimpleName() + "." + method.getName();
-        return name.substring(Math.max(0, name.length() - MAX_ID_NAME))
-                + (node.isDirect() ? "()-" : "-")
-                + UUID.randomUUID();
-    }
-
-    /** Starts a consumer, and creates the queue if it is missing. */
-    private Consumer consume(
-            QueueClient queues, ConsumerSpec spec, Type type, ConsumerDispatch listener) {
-        declared.apply(spec.queue(), queues);
-        Consumer consumer =
-                declared.creatingIfMissing(
-                        spec.queue(),
-                        queues,
-                        () ->
-                                queues.consume(
-                                        spec, type, declared.retrying(spec.queue(), listener)));
-        listener.attach(consumer);
-        return consumer;
-    }
-
-    private ConsumerDispatch listener(
+    /** Creates the calls of this method. */
+    ConsumerCalls calls(
             BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver) {
         Application application = node.application();
         Duration maxRunTime =
@@ -275,16 +225,15 @@ record ConsumerMethod(
                         failure ->
                                 finalFailures.includes(failure, application.settings().edition()));
         receiver.maxRunTime(maxRunTime);
-        ConsumerCalls calls =
-                new ConsumerCalls(
-                        this,
-                        invoker,
-                        running,
-                        node,
-                        receiver,
-                        failed,
-                        maxRunTime,
-                        new BusyLocks(signature.method(), application.threads()::millis));
-        return new ConsumerDispatch(annotation.concurrency(), node, leases, calls);
+        return new ConsumerCalls(
+                this,
+                invoker,
+                running,
+                node,
+                receiver,
+                failed,
+                leases,
+                maxRunTime,
+                new BusyLocks(signature.method(), application.threads()::millis));
     }
 }

@@ -6,6 +6,7 @@ import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.selector.MpregSelector;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.topic.MpregSubscribe;
+import io.mpreg.wire.text.HyphenatedNames;
 
 /** The {@link MpregSelector} of a method. */
 final class DeclaredSelector {
@@ -21,8 +22,12 @@ final class DeclaredSelector {
     /**
      * Refuses a selector on a method that it cannot act on, and a malformed one if a node shares
      * this application's classes and runs already.
+     *
+     * @param mistakes takes a selector that is valid, but can never match
      */
-    static void check(BeanMethod found, DefinitionErrors problems) {
+    static void check(BeanMethod found, DefinitionErrors problems, DefinitionErrors mistakes) {
+        HyphenatedNames.mistake(of(found))
+                .ifPresent(text -> mistakes.add(MpregSelector.class, found.method(), text));
         if (found.has(MpregSelector.class)
                 && !found.has(MpregSubscribe.class)
                 && !found.has(MpregConsumer.class)) {

@@ -35,7 +35,7 @@ record FunctionMethod(
         ConsumerTransaction transaction,
         FinalFailures refusals,
         StepCalls.Declared asStep)
-        implements ServedMethod {
+        implements ServedMethod.Registered {
     private static final System.Logger LOG = System.getLogger(FunctionMethod.class.getName());
 
     /** Prefix of the function names reserved for the node. */

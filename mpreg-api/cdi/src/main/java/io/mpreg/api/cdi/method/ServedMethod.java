@@ -33,14 +33,18 @@ interface ServedMethod {
      */
     Optional<String> durableReceiver();
 
-    /**
-     * Creates the registration of this method.
-     *
-     * @param invoker calls the method
-     * @param running counts its calls
-     * @param node provides application threads
-     * @param receiver takes the failures that are not the fault of a message
-     */
-    TrackedRegistration<?> tracked(
-            BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver);
+    /** A method that has a registration to itself, unlike a consumer. */
+    interface Registered extends ServedMethod {
+
+        /**
+         * Creates the registration of this method.
+         *
+         * @param invoker calls the method
+         * @param running counts its calls
+         * @param node provides application threads
+         * @param receiver takes the failures that are not the fault of a message
+         */
+        TrackedRegistration<?> tracked(
+                BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver);
+    }
 }

@@ -8,6 +8,7 @@ import io.mpreg.api.cdi.lock.LeaderMethods;
 import io.mpreg.api.cdi.lock.LockedCalls;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.cdi.payload.Cases;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
@@ -48,6 +49,7 @@ public final class ServedMethods {
     private final List<ServedMethod> found = new ArrayList<>();
     private final List<TopicObserver> observers = new ArrayList<>();
     private final DefinitionErrors problems = new DefinitionErrors();
+    private final DefinitionErrors mistakes = new DefinitionErrors();
     private final DeclaredQueues queues = new DeclaredQueues();
     private final DeclaredBindings bindings = new DeclaredBindings(queues);
     private final ScheduledMethods schedules;
@@ -75,7 +77,7 @@ public final class ServedMethods {
         leaders.inspect(methods, problems);
         for (BeanMethod one : methods) {
             FunctionMethod.of(one, transactions, locked, problems).ifPresent(found::add);
-            DeclaredSelector.check(one, problems);
+            DeclaredSelector.check(one, problems, mistakes);
             SubscriberMethod.of(one, transactions, observed, problems).ifPresent(found::add);
             ConsumerMethod.of(one, queues, transactions, observed, problems).ifPresent(found::add);
             schedules.inspect(one, problems);
@@ -103,6 +105,11 @@ public final class ServedMethods {
     /** Returns the definition errors. */
     public List<String> problems() {
         return problems.texts();
+    }
+
+    /** Returns the mistakes that only some editions refuse. */
+    public List<String> mistakes() {
+        return mistakes.texts();
     }
 
     /**
@@ -184,6 +191,7 @@ public final class ServedMethods {
             all.add(tracked);
         }
         List<TrackedRegistration<?>> persistent = new ArrayList<>();
+        List<ConsumerCalls> consumers = new ArrayList<>();
         for (ServedMethod served : found) {
             Class<?> type = served.bean().getBeanClass();
             Method method = served.signature().method();
@@ -200,11 +208,11 @@ public final class ServedMethods {
             running.invokers.add(invoker);
             Receiver shown =
                     node.receivers().add(served.role().kind(), DefinitionErrors.name(method));
-            TrackedRegistration<?> tracked =
-                    served.tracked(invoker, running.calls, node, shown).shownAs(shown);
-            if (served instanceof ConsumerMethod) {
-                running.consumers.add(tracked);
-            } else {
+            if (served instanceof ConsumerMethod consumer) {
+                consumers.add(consumer.calls(invoker, running.calls, node, shown));
+            } else if (served instanceof ServedMethod.Registered alone) {
+                TrackedRegistration<?> tracked =
+                        alone.tracked(invoker, running.calls, node, shown).shownAs(shown);
                 running.receivers.add(tracked);
                 (served instanceof SubscriberMethod subscriber && subscriber.isPersistent()
                                 ? persistent
@@ -212,6 +220,8 @@ public final class ServedMethods {
                         .add(tracked);
             }
         }
+        MethodConsumer.of(consumers, new Cases(rules, node.application().settings().edition()))
+                .forEach(consumer -> early.consumers.add(consumer.tracked()));
         // Those that may wait for the cluster's registry come last, so that they delay no others.
         all.addAll(leaders.start(manager, ejbs, node.host(), node.receivers()));
         node.prerequisites().tryNow();

@@ -40,7 +40,7 @@ record SubscriberMethod(
         @Nullable SubscriptionOptions options,
         boolean shared,
         String selector)
-        implements ServedMethod {
+        implements ServedMethod.Registered {
 
     /** Validates a method and returns its subscriber, if it is one. */
     static Optional<ServedMethod> of(

@@ -10,9 +10,11 @@ import io.mpreg.api.spi.RootCause;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.client.Receiver;
 import io.mpreg.concurrent.Futures;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -40,7 +42,7 @@ public final class TrackedRegistration<R extends Registration> {
     private volatile Optional<String> firstId = Optional.empty();
     private volatile @Nullable Runnable retry;
     private volatile Runnable beforeEnd = () -> {};
-    private volatile Optional<Receiver> receiver = Optional.empty();
+    private final List<Receiver> receivers = new CopyOnWriteArrayList<>();
 
     /** The last registration that has lost its right. */
     private volatile @Nullable R denied;
@@ -89,7 +91,7 @@ public final class TrackedRegistration<R extends Registration> {
 
     /** Makes a receiver show the state of this registration, and returns this. */
     public TrackedRegistration<R> shownAs(Receiver shown) {
-        receiver = Optional.of(shown);
+        receivers.add(shown);
         return this;
     }
 
@@ -104,7 +106,7 @@ public final class TrackedRegistration<R extends Registration> {
     /** Notes why a node lacks it. */
     void missing(AttachedNode node, String reason, boolean forGood) {
         if (isOpen() && !isAt(node)) {
-            receiver.ifPresent(
+            receivers.forEach(
                     forGood ? shown -> shown.ended(reason) : shown -> shown.waiting(reason));
         }
     }
@@ -181,7 +183,7 @@ public final class TrackedRegistration<R extends Registration> {
             }
             R made = registrar.register(node.client(), id);
             registered = new Registered<>(node, made);
-            receiver.ifPresent(Receiver::registered);
+            receivers.forEach(Receiver::registered);
             if (abandoned) {
                 closeQuietly(made);
             } else if (made instanceof Subscription subscription) {
@@ -215,7 +217,7 @@ public final class TrackedRegistration<R extends Registration> {
                     description,
                     why.getMessage());
             denied = made;
-            receiver.ifPresent(shown -> shown.waiting(String.valueOf(why.getMessage())));
+            receivers.forEach(shown -> shown.waiting(String.valueOf(why.getMessage())));
             again.run();
         } else if (open.compareAndSet(true, false)) {
             LOG.log(
@@ -223,7 +225,7 @@ public final class TrackedRegistration<R extends Registration> {
                     "{0} has ended: {1}",
                     description,
                     failure.getMessage());
-            receiver.ifPresent(shown -> shown.ended(RootCause.describe(Futures.unwrap(failure))));
+            receivers.forEach(shown -> shown.ended(RootCause.describe(Futures.unwrap(failure))));
             ended.completeExceptionally(failure);
         }
     }
@@ -240,7 +242,7 @@ public final class TrackedRegistration<R extends Registration> {
      * @return the result of {@code closing}; false if the registration had ended already
      */
     public boolean end(Predicate<R> closing) {
-        receiver.ifPresent(Receiver::remove);
+        receivers.forEach(Receiver::remove);
         if (!open.compareAndSet(true, false)) {
             return false;
         }

@@ -9,16 +9,19 @@ import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.Region;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
+import io.mpreg.api.codec.mapping.ContainerMembers;
+import io.mpreg.api.codec.mapping.Converter;
 import io.mpreg.api.codec.mapping.GenericTypes;
 import io.mpreg.api.codec.mapping.MappingRules;
 import io.mpreg.api.codec.mapping.PayloadProblem;
+import io.mpreg.api.codec.mapping.TypeGraph;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcResult;
-import io.mpreg.api.selector.MpregSelector;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
@@ -31,6 +34,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +68,8 @@ public final class DeclaredPayloads {
     private record Use(String place, Type type, boolean read) {}
 
     private final Set<Use> uses = ConcurrentHashMap.newKeySet();
-    private final QueueEnds ends = new QueueEnds();
+    private final Competitors receivers = new Competitors();
+    private final QueueEnds ends = new QueueEnds(receivers);
 
     /** Collects the parameters and results of a bean's annotated methods. */
     public void inspect(AnnotatedType<?> bean) {
@@ -82,18 +87,7 @@ public final class DeclaredPayloads {
             if (annotated.isAnnotationPresent(MpregFunction.class)) {
                 result(MpregFunction.class, method, false);
             }
-            // A selector may keep the other types away.
-            if (annotated.isAnnotationPresent(MpregConsumer.class)
-                    && !annotated.isAnnotationPresent(MpregSelector.class)
-                    && method.getParameterCount() == 1) {
-                Type taken = method.getGenericParameterTypes()[0];
-                ends.consumer(
-                        annotated.getAnnotation(MpregConsumer.class).queue(),
-                        DefinitionErrors.name(method),
-                        ENVELOPES.contains(GenericTypes.raw(taken))
-                                ? MethodSignature.argument(taken)
-                                : taken);
-            }
+            receivers.inspect(annotated);
             if (annotated.isAnnotationPresent(MpregCached.class)) {
                 result(MpregCached.class, method, true);
             }
@@ -170,20 +164,58 @@ public final class DeclaredPayloads {
         }
     }
 
-    /** Logs the warnings and returns the errors. */
-    public List<String> check(MappingRules rules) {
-        List<String> errors = new ArrayList<>(ends.misfits(rules));
-
+    /** Logs the warnings, and returns the types that can never work. */
+    public List<String> check(MappingRules rules, Cases cases) {
+        List<String> errors = new ArrayList<>(ends.misfits(rules, cases));
         for (Use use : uses.stream().sorted(Comparator.comparing(Use::place)).toList()) {
             for (PayloadProblem problem : PayloadProblem.of(use.type(), rules)) {
                 if (use.read() ? problem.unreadable() : problem.unwritable()) {
-                    errors.add(
-                            ErrorCode.CONVERSION.id() + ": " + use.place() + ": " + problem.text());
+                    errors.add(use.place() + ": " + problem.text());
                 } else {
                     rules.warn(use.place() + ": some values cannot be read back", problem.text());
                 }
             }
         }
-        return errors;
+        return coded(errors);
+    }
+
+    /**
+     * Returns the declarations by which a message reaches a method of another type, or none, or
+     * loses a part.
+     */
+    public List<String> mistakes(Cases cases) {
+        List<String> mistakes = new ArrayList<>(receivers.confusions(cases));
+        mistakes.addAll(ends.strays(cases));
+        // In other editions, the check of the types has warned of these.
+        if (cases.edition().has(EditionOption.STRICT_CHECKS)) {
+            cases.rules().ifPresent(rules -> mistakes.addAll(containerLosses(rules)));
+        }
+        return coded(mistakes);
+    }
+
+    private List<String> containerLosses(MappingRules rules) {
+        return uses.stream()
+                .flatMap(
+                        use ->
+                                partsOf(use.type(), rules).stream()
+                                        .flatMap(
+                                                part ->
+                                                        ContainerMembers.loss(part.model())
+                                                                .stream())
+                                        .map(loss -> use.place() + ": " + loss))
+                .sorted()
+                .toList();
+    }
+
+    private static Collection<TypeGraph.Part> partsOf(Type type, MappingRules rules) {
+        try {
+            return TypeGraph.of(type, Converter.Lookup.NONE, rules, false);
+        } catch (LinkageError | TypeNotPresentException reportedByTheCheck) {
+            return List.of();
+        }
+    }
+
+    private static List<String> coded(List<String> texts) {
+        return texts.stream().map(text -> ErrorCode.CONVERSION.id() + ": " + text).toList();
     }
 }

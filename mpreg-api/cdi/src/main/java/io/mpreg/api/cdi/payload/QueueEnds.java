@@ -1,6 +1,6 @@
 package io.mpreg.api.cdi.payload;
 
-import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.codec.mapping.ClassModel;
 import io.mpreg.api.codec.mapping.GenericTypes;
@@ -9,9 +9,12 @@ import io.mpreg.api.codec.mapping.Property;
 import io.mpreg.api.codec.mapping.TypeKind;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -21,7 +24,7 @@ import java.util.stream.Stream;
 /** The senders and consumers of an application's queues, whose types must fit. Thread-safe. */
 final class QueueEnds {
 
-    private record End(String queue, String place, Type type) {}
+    private record Sender(String queue, String place, Type type) {}
 
     /** The kinds of JSON values. Scalars convert into each other. */
     private enum Shape {
@@ -31,43 +34,112 @@ final class QueueEnds {
         UNKNOWN
     }
 
-    private final Set<End> senders = ConcurrentHashMap.newKeySet();
-    private final Set<End> consumers = ConcurrentHashMap.newKeySet();
+    private final Set<Sender> senders = ConcurrentHashMap.newKeySet();
+    private final Competitors receivers;
 
-    void sender(String queue, String place, Type type) {
-        senders.add(new End(queue, place, type));
+    QueueEnds(Competitors receivers) {
+        this.receivers = receivers;
     }
 
-    void consumer(String queue, String place, Type type) {
-        consumers.add(new End(queue, place, type));
+    void sender(String queue, String place, Type type) {
+        senders.add(new Sender(queue, place, GenericTypes.canonical(type)));
+    }
+
+    /* A selector may keep the other types away. */
+    private List<Sender> sendersOf(Competitors.Group group) {
+        return senders.stream()
+                .filter(sender -> group.source().selector().isEmpty())
+                .filter(sender -> group.source().queue().equals(Optional.of(sender.queue)))
+                .sorted(Comparator.comparing(Sender::place))
+                .toList();
     }
 
     /** Returns an error for each consumer that can read no value of a sender. */
-    List<String> misfits(MappingRules rules) {
-        return senders.stream()
-                .flatMap(
-                        sender ->
-                                consumers.stream()
-                                        .filter(
-                                                consumer ->
-                                                        consumer.queue.equals(sender.queue)
-                                                                && !mayFit(
-                                                                        sender.type,
-                                                                        consumer.type,
-                                                                        rules))
-                                        .map(
-                                                consumer ->
-                                                        "%s: %s sends %s to queue '%s', which %s cannot read as %s; give both one type, or another queue"
-                                                                .formatted(
-                                                                        ErrorCode.CONVERSION.id(),
-                                                                        sender.place,
-                                                                        sender.type.getTypeName(),
-                                                                        sender.queue,
-                                                                        consumer.place,
-                                                                        consumer.type
-                                                                                .getTypeName())))
-                .sorted()
-                .toList();
+    List<String> misfits(MappingRules rules, Cases cases) {
+        List<String> errors = new ArrayList<>();
+        for (Competitors.Group group : receivers.groups()) {
+            List<Competitors.Member> consumers =
+                    cases.common(group.types())
+                            .map(type -> List.of(new Competitors.Member(group.places(), type)))
+                            .orElse(group.members());
+            for (Sender sender : sendersOf(group)) {
+                for (Competitors.Member consumer : consumers) {
+                    if (!mayFit(sender.type, consumer.type(), rules)) {
+                        errors.add(
+                                "%s sends %s to queue '%s', which %s cannot read as %s; give both one type, or another queue"
+                                        .formatted(
+                                                sender.place,
+                                                sender.type.getTypeName(),
+                                                sender.queue,
+                                                consumer.place(),
+                                                consumer.type().getTypeName()));
+                    }
+                }
+            }
+        }
+        return errors;
+    }
+
+    /** Returns a mistake for each sender whose values find no method, or that of another sender. */
+    List<String> strays(Cases cases) {
+        List<String> mistakes = new ArrayList<>();
+        for (Competitors.Group group : receivers.groups()) {
+            List<Sender> all = sendersOf(group);
+            for (Sender sender : all) {
+                String start = sender.place + " sends ";
+                List<Class<?>> missed = withoutMethod(sender, group, cases);
+                if (!missed.isEmpty()) {
+                    mistakes.add(
+                            "%s%s, which no method of %s takes; add one for that case, or for all others"
+                                    .formatted(start, names(missed), group.source().name()));
+                } else if (isTakenForAnother(sender, all, group)) {
+                    mistakes.add(
+                            "%s%s, which %s would read as the type of another sender; make both types cases of one sealed interface, or give each its own queue"
+                                    .formatted(start, sender.type.getTypeName(), group.places()));
+                }
+            }
+        }
+        return mistakes;
+    }
+
+    /**
+     * Returns the cases that a sender may send, if the methods take only others of that hierarchy.
+     */
+    private static List<Class<?>> withoutMethod(
+            Sender sender, Competitors.Group group, Cases cases) {
+        List<Type> ends = Stream.concat(group.types().stream(), Stream.of(sender.type)).toList();
+        return cases.common(ends).isEmpty()
+                ? List.of()
+                : cases.of(GenericTypes.raw(sender.type)).stream()
+                        .filter(sent -> group.types().stream().noneMatch(one -> takes(one, sent)))
+                        .toList();
+    }
+
+    /* Any other type of the consumer may be a view that fits the values of all senders. */
+    private static boolean isTakenForAnother(
+            Sender sender, List<Sender> all, Competitors.Group group) {
+        Type taken = group.types().get(0);
+        Class<?> sent = GenericTypes.raw(sender.type);
+        return group.types().size() == 1
+                && Stream.of(sent, GenericTypes.raw(taken)).noneMatch(QueueEnds::isGeneral)
+                && !takes(taken, sent)
+                && !takes(sent, GenericTypes.raw(taken))
+                && all.stream().anyMatch(other -> other.type.equals(taken));
+    }
+
+    private static boolean isGeneral(Class<?> type) {
+        return GenericTypes.isJdk(type)
+                || type == Payload.class
+                || type == Value.class
+                || type.getName().startsWith("jakarta.json.");
+    }
+
+    private static boolean takes(Type declared, Class<?> value) {
+        return GenericTypes.raw(declared).isAssignableFrom(value);
+    }
+
+    private static String names(List<Class<?>> types) {
+        return types.stream().map(Class::getName).collect(Collectors.joining(" and "));
     }
 
     private static boolean mayFit(Type sent, Type read, MappingRules rules) {

@@ -42,6 +42,8 @@ public final class SuppliedCodec {
     private final Set<Bean<?>> beans = ConcurrentHashMap.newKeySet();
     private final List<Runnable> disposals = new CopyOnWriteArrayList<>();
     private volatile @Nullable BeanManager manager;
+    private volatile Optional<MappingRules> rules = Optional.empty();
+    private volatile boolean hasRules;
     private @Nullable Object supplied;
     private @Nullable JsonbRules jsonb;
 
@@ -68,6 +70,14 @@ public final class SuppliedCodec {
      * @throws io.mpreg.api.MpregConfigException if the supplied bean is ambiguous or invalid
      */
     public Optional<MappingRules> rules() {
+        if (!hasRules) {
+            rules = findRules();
+            hasRules = true;
+        }
+        return rules;
+    }
+
+    private Optional<MappingRules> findRules() {
         Object given = supplied();
         if (given instanceof ValueCodec) {
             return Optional.empty();

@@ -94,12 +94,11 @@ class ConsumerDispatchTest {
                     running,
                     threads,
                     any -> false);
+    private final DeliveryLeases leases =
+            new DeliveryLeases("bill", Duration.ofMinutes(30), "", threads);
     private final ConsumerDispatch dispatch =
             new ConsumerDispatch(
-                    1,
-                    node,
-                    new DeliveryLeases("bill", Duration.ofMinutes(30), "", threads),
-                    Partial.of(ConsumerDispatch.Method.class, this));
+                    node, List.of(Partial.of(ConsumerDispatch.Method.class, this)), any -> 0);
 
     @AfterEach
     void stop() {
@@ -219,6 +218,14 @@ class ConsumerDispatchTest {
     }
 
     // The parts of the method.
+
+    int concurrency() {
+        return 1;
+    }
+
+    DeliveryLeases leases() {
+        return leases;
+    }
 
     InboxShare.Place awaitDatabase() {
         return InboxShare.Place.NONE;
