@@ -62,6 +62,10 @@
       <artifactId>postgresql</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.mpreg</groupId>
       <artifactId>mpreg-cli</artifactId>
       <version>${project.version}</version>

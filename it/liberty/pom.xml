@@ -131,6 +131,7 @@
                 <!-- The drivers of the data sources that test applications define. -->
                 <copy file="${com.h2database:h2:jar}" todir="${server}/mpreg"/>
                 <copy file="${org.postgresql:postgresql:jar}" todir="${server}/mpreg"/>
+                <copy file="${org.mariadb.jdbc:mariadb-java-client:jar}" todir="${server}/mpreg"/>
               </target>
             </configuration>
           </execution>
@@ -166,6 +167,7 @@
             <mpreg.test.sample>${project.basedir}/../sample/target/desk.war</mpreg.test.sample>
             <mpreg.test.orders>${project.basedir}/../orders/target/orders.war</mpreg.test.orders>
             <mpreg.test.postgresql>${project.basedir}/../orders/postgresql</mpreg.test.postgresql>
+            <mpreg.test.mariadb>${project.basedir}/../orders/mariadb</mpreg.test.mariadb>
             <mpreg.test.cli>${project.basedir}/../cli/mpreg</mpreg.test.cli>
             <mpreg.test.console>${project.basedir}/../../mpreg-web/src/test/js/console.browser.mjs</mpreg.test.console>
             <!-- Browsers speak HTTP/2 over TLS; on WildFly they use the plain port. -->

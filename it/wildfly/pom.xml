@@ -134,6 +134,7 @@
                 <copy file="${project.basedir}/../../liberty-config/src/main/wildfly/module.xml" tofile="${module}/module.xml" overwrite="true"/>
                 <copy file="${com.h2database:h2:jar}" tofile="${drivers}/h2.jar" overwrite="true"/>
                 <copy file="${org.postgresql:postgresql:jar}" tofile="${drivers}/postgresql.jar" overwrite="true"/>
+                <copy file="${org.mariadb.jdbc:mariadb-java-client:jar}" tofile="${drivers}/mariadb.jar" overwrite="true"/>
                 <copy file="src/test/wildfly/module.xml" todir="${drivers}" overwrite="true"/>
               </target>
             </configuration>
@@ -173,6 +174,7 @@
             <mpreg.test.sample>${project.basedir}/../sample/target/desk.war</mpreg.test.sample>
             <mpreg.test.orders>${project.basedir}/../orders/target/orders.war</mpreg.test.orders>
             <mpreg.test.postgresql>${project.basedir}/../orders/postgresql</mpreg.test.postgresql>
+            <mpreg.test.mariadb>${project.basedir}/../orders/mariadb</mpreg.test.mariadb>
             <mpreg.test.cli>${project.basedir}/../cli/mpreg</mpreg.test.cli>
             <mpreg.test.console>${project.basedir}/../../mpreg-web/src/test/js/console.browser.mjs</mpreg.test.console>
             <mpreg.test.api>${project.basedir}/../../mpreg-api/target/mpreg-api-${project.version}.jar</mpreg.test.api>

@@ -4,6 +4,7 @@
   <resources>
     <resource-root path="h2.jar"/>
     <resource-root path="postgresql.jar"/>
+    <resource-root path="mariadb.jar"/>
   </resources>
   <dependencies>
     <module name="java.se"/>

@@ -8,6 +8,7 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.route.RouteKind;
@@ -23,6 +24,7 @@ import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
 import io.mpreg.it.probe.name.Biller;
+import io.mpreg.it.probe.name.Sorter;
 import io.mpreg.it.probe.name.Texter;
 import io.mpreg.it.probe.payload.Cashier;
 import io.mpreg.it.probe.region.EarlyWriter;
@@ -55,7 +57,7 @@ public class InjectionIT {
         return Artefacts.shared("shared.war")
                 .addPackage(StreamRules.class.getPackage())
                 .addPackage(Cashier.class.getPackage())
-                .addClasses(Biller.class, EarlyWriter.class, Texter.class);
+                .addClasses(Biller.class, EarlyWriter.class, Sorter.class, Texter.class);
     }
 
     @Deployment(name = "bundled", order = 3, testable = false)
@@ -63,7 +65,7 @@ public class InjectionIT {
         return Artefacts.bundled("bundled.war")
                 .addPackage(StreamRules.class.getPackage())
                 .addPackage(Cashier.class.getPackage())
-                .addClasses(Biller.class, EarlyWriter.class, Texter.class);
+                .addClasses(Biller.class, EarlyWriter.class, Sorter.class, Texter.class);
     }
 
     @Deployment(name = "remote", order = 4, testable = false)
@@ -71,7 +73,7 @@ public class InjectionIT {
         return Artefacts.remote("remote.war")
                 .addPackage(StreamRules.class.getPackage())
                 .addPackage(Cashier.class.getPackage())
-                .addClasses(Biller.class, EarlyWriter.class, Texter.class);
+                .addClasses(Biller.class, EarlyWriter.class, Sorter.class, Texter.class);
     }
 
     @Test
@@ -226,6 +228,47 @@ public class InjectionIT {
                                             .map(report -> report.payload().text())
                                             .containsExactlyInAnyOrder(
                                                     "\"texts.eu\"", "\"texts.us\""));
+        }
+    }
+
+    @Test
+    void aMessageReachesTheMethodOfItsCaseWithEveryAttachment() {
+        try (RemoteMpregClient client = MpregClients.connect(RemoteOptions.to(Node.webSocket()))) {
+            QueueClient queues = client.queues();
+            queues.create(QueueSpec.named(Sorter.REPORTS));
+            await().atMost(Duration.ofSeconds(30))
+                    .until(
+                            () ->
+                                    client.explain(Sorter.EVENTS, RouteKind.PUBSUB)
+                                                    .receivers()
+                                                    .size()
+                                            == 3);
+            List<String> calls = new ArrayList<>();
+            for (int i = 0; i < 24; i++) {
+                boolean placed = i % 4 > 0;
+                queues.send(
+                        Sorter.EVENTS,
+                        QueueMessage.of(placed ? new Sorter.Placed(i) : new Sorter.Cancelled(i))
+                                .orderingKey("customer"));
+                calls.add((placed ? "\"placed " : "\"cancelled ") + i + "\"");
+            }
+            Supplier<List<String>> reports =
+                    () ->
+                            queues.browse(Sorter.REPORTS, 40).stream()
+                                    .map(report -> report.payload().text())
+                                    .toList();
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(reports.get()).isEqualTo(calls));
+
+            client.topics().publish(Sorter.EVENTS, new Sorter.Placed(1));
+            client.topics().publish(Sorter.EVENTS, new Sorter.Cancelled(2));
+            List.of("SHARED", "BRIDGED", "REMOTE")
+                    .forEach(attachment -> calls.add("\"" + attachment + " heard 2\""));
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(
+                            () ->
+                                    assertThat(reports.get())
+                                            .containsExactlyInAnyOrderElementsOf(calls));
         }
     }
 

@@ -3,6 +3,9 @@ package io.mpreg.it.contract.transactions;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mpreg.it.contract.Artefacts;
+import io.mpreg.it.probe.depot.Depot;
+import io.mpreg.it.probe.depot.DepotServlet;
+import io.mpreg.it.probe.depot.Parcel;
 import io.mpreg.it.probe.transactions.Script;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +25,15 @@ final class Deployments {
     private static final String STEPS = "mpreg.client.durable-transactions=true";
     private static final String CONFIGURATION = "META-INF/microprofile-config.properties";
     private static final String PERSISTENCE = "META-INF/persistence.xml";
+    private static final String UNIT =
+            """
+            <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+              <persistence-unit name="probe">
+                <jta-data-source>%s</jta-data-source>
+              </persistence-unit>
+            </persistence>
+            """
+                    .formatted(DATA_SOURCE);
 
     private Deployments() {}
 
@@ -50,28 +62,31 @@ final class Deployments {
                         new StringAsset(text.replace("jdbc/order-desk", DATA_SOURCE)), file);
             }
         }
-        return withDataSource(war, database);
+        return withDataSource(war, database, "");
+    }
+
+    /** Returns the manual's locked sample, with JPA's defaults and MySQL's isolation level. */
+    static WebArchive depot(String name, TestDatabase database) {
+        return withDataSource(
+                        ShrinkWrap.create(WebArchive.class, name + ".war"),
+                        database,
+                        "<isolation-level>TRANSACTION_REPEATABLE_READ</isolation-level>")
+                .addClasses(Depot.class, Parcel.class, DepotServlet.class)
+                .addAsResource(new StringAsset(UNIT), PERSISTENCE)
+                .addAsWebInfResource(
+                        new StringAsset(Artefacts.WITH_MODULE), "jboss-deployment-structure.xml");
     }
 
     private static WebArchive probe(String name, TestDatabase database, String... configuration) {
-        String unit =
-                """
-                <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
-                  <persistence-unit name="probe">
-                    <jta-data-source>%s</jta-data-source>
-                  </persistence-unit>
-                </persistence>
-                """
-                        .formatted(DATA_SOURCE);
-        return withDataSource(ShrinkWrap.create(WebArchive.class, name + ".war"), database)
+        return withDataSource(ShrinkWrap.create(WebArchive.class, name + ".war"), database, "")
                 .addPackage(Script.class.getPackage())
-                .addAsResource(new StringAsset(unit), PERSISTENCE)
+                .addAsResource(new StringAsset(UNIT), PERSISTENCE)
                 .addAsResource(
                         new StringAsset(STEPS + "\n" + String.join("\n", configuration)),
                         CONFIGURATION);
     }
 
-    private static WebArchive withDataSource(WebArchive war, TestDatabase database) {
+    private static WebArchive withDataSource(WebArchive war, TestDatabase database, String more) {
         String descriptor =
                 """
                 <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
@@ -81,6 +96,7 @@ final class Deployments {
                     <url>%s</url>
                     <user>%s</user>
                     <password>%s</password>
+                    %s
                   </data-source>
                 </web-app>
                 """
@@ -89,7 +105,8 @@ final class Deployments {
                                 database.dataSource().getName(),
                                 database.url(),
                                 database.user(),
-                                TestDatabase.PASSWORD);
+                                TestDatabase.PASSWORD,
+                                more);
         return war.setWebXML(new StringAsset(descriptor));
     }
 }

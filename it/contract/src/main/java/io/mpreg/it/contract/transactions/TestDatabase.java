@@ -16,12 +16,13 @@ import java.util.UUID;
 import javax.sql.CommonDataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.h2.tools.Server;
+import org.mariadb.jdbc.MariaDbDataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * A database on the loopback address that ends with the tests' JVM.
  *
- * @param dataSource the driver's class: XA for H2, one-phase for PostgreSQL
+ * @param dataSource the driver's class: XA for H2 and MariaDB, one-phase for PostgreSQL
  */
 record TestDatabase(Class<? extends CommonDataSource> dataSource, String url, String user) {
 
@@ -49,26 +50,35 @@ record TestDatabase(Class<? extends CommonDataSource> dataSource, String url, St
 
     /** Starts a PostgreSQL database. */
     static TestDatabase postgresql() {
+        return byScript("postgresql", PGSimpleDataSource.class);
+    }
+
+    /** Starts a MariaDB database. */
+    static TestDatabase mariadb() {
+        return byScript("mariadb", MariaDbDataSource.class);
+    }
+
+    private static TestDatabase byScript(String name, Class<? extends CommonDataSource> driver) {
         try {
             Process script =
                     new ProcessBuilder(
-                                    System.getProperty("mpreg.test.postgresql"),
+                                    System.getProperty("mpreg.test." + name),
                                     Integer.toString(freePort()),
                                     OWNER,
                                     PASSWORD)
                             .start();
             String url = script.inputReader().readLine();
             if (url != null) {
-                TestDatabase database = new TestDatabase(PGSimpleDataSource.class, url, OWNER);
+                TestDatabase database = new TestDatabase(driver, url, OWNER);
                 database.execute(ROWS);
                 return database;
             }
             if (script.onExit().join().exitValue() != NOT_INSTALLED) {
                 throw new IOException(new String(script.getErrorStream().readAllBytes(), UTF_8));
             }
-            throw Programs.missing("PostgreSQL's initdb");
+            throw Programs.missing("the server of " + name);
         } catch (IOException e) {
-            throw new UncheckedIOException("PostgreSQL did not start", e);
+            throw new UncheckedIOException(name + " did not start", e);
         }
     }
 

@@ -1,0 +1,81 @@
+package io.mpreg.it.contract.transactions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.it.probe.depot.CachingDepot;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The locked sample of the manual loses no update with JPA's defaults at REPEATABLE READ. Two
+ * applications stand for two servers, because each has its own cache of entities.
+ */
+@Tag("external")
+public class LockedRowsIT extends NodeFixture {
+
+    private static final TestDatabase DATABASE = TestDatabase.mariadb();
+    private static final List<Probe> DEPOTS = List.of(new Probe("north"), new Probe("south"));
+
+    static {
+        DATABASE.execute("CREATE TABLE parcels (id VARCHAR(36) PRIMARY KEY, scans INT)");
+    }
+
+    @Deployment(name = "north", order = 2, testable = false)
+    public static WebArchive north() {
+        return Deployments.depot("north", DATABASE);
+    }
+
+    @Deployment(name = "south", order = 3, testable = false)
+    public static WebArchive south() {
+        return Deployments.depot("south", DATABASE).addClass(CachingDepot.class);
+    }
+
+    @Test
+    void twoApplicationsCountByTurns() {
+        for (int i = 0; i < 20; i++) {
+            DEPOTS.get(i % 2).get("once?id=" + id);
+        }
+
+        assertScans(20);
+    }
+
+    @Test
+    void aCallersEarlierReadHidesNoUpdate() {
+        List<CompletableFuture<Void>> callers =
+                IntStream.range(0, 4)
+                        .mapToObj(
+                                i ->
+                                        CompletableFuture.runAsync(
+                                                () -> countTwice(DEPOTS.get(i % 2)),
+                                                work -> new Thread(work).start()))
+                        .toList();
+        callers.forEach(CompletableFuture::join);
+
+        assertScans(4 * 10 * 2);
+    }
+
+    private void countTwice(Probe depot) {
+        for (int i = 0; i < 10; i++) {
+            depot.get("twice?id=" + id);
+        }
+    }
+
+    private void assertScans(int scans) {
+        assertThat(DATABASE.count("parcels WHERE id = '" + id + "' AND scans = " + scans)).isOne();
+    }
+
+    @Test
+    void aPlainReadGetsAWarningWhereEntitiesAreCached() throws IOException {
+        boolean eclipseLink = serverLog().anyMatch(line -> line.contains("CWWKE0001I"));
+
+        assertThat(serverLog().filter(line -> line.contains("does not protect the entities")))
+                .hasSize(eclipseLink ? 1 : 0)
+                .allMatch(line -> line.contains("CachingDepot.count") && !line.contains(".Depot."));
+    }
+}
