@@ -55,7 +55,7 @@ final class ConfigureCommand implements Runnable {
         List<Output> outputs =
                 ServerFiles.of(options.server, application, declarations, wiring, findings);
         outputs.forEach(this::protectArchive);
-        outputs.forEach(this::write);
+        write(outputs);
         Path oldCopy = folder.resolve(application.fileName());
         if (options.server == Server.LIBERTY
                 && outputs.size() == 1
@@ -87,23 +87,35 @@ final class ConfigureCommand implements Runnable {
         }
     }
 
-    /* A server that watches the folder must not see half a file. */
-    private void write(Output output) {
-        Path file = folder.resolve(output.name());
-        Path draft = folder.resolve("." + output.name() + ".part");
+    /* A server that watches the folder must not see half a file, or one file of two. */
+    private void write(List<Output> outputs) {
         try {
             Files.createDirectories(folder);
             try {
-                try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(draft))) {
-                    output.content().writeTo(out);
+                for (Output output : outputs) {
+                    try (OutputStream out =
+                            new BufferedOutputStream(Files.newOutputStream(draft(output)))) {
+                        output.content().writeTo(out);
+                    }
                 }
-                Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+                for (Output output : outputs) {
+                    Files.move(
+                            draft(output),
+                            folder.resolve(output.name()),
+                            StandardCopyOption.ATOMIC_MOVE);
+                }
             } finally {
-                Files.deleteIfExists(draft);
+                for (Output output : outputs) {
+                    Files.deleteIfExists(draft(output));
+                }
             }
         } catch (IOException e) {
-            throw CommandFailure.ofFile(file, e);
+            throw CommandFailure.ofFile(folder, e);
         }
+    }
+
+    private Path draft(Output output) {
+        return folder.resolve("." + output.name() + ".part");
     }
 
     private void report(Wiring wiring, List<Output> outputs, Findings findings) {

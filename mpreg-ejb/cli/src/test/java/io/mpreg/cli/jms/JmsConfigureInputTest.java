@@ -72,6 +72,34 @@ class JmsConfigureInputTest extends Archives {
     }
 
     @Test
+    void anAmendedDescriptorKeepsItsComments() throws IOException {
+        liberty(redirected("<!-- Licence -->\r", "<!-- inner -->\r"));
+
+        assertThat(copied("shop.war", "WEB-INF/web.xml"))
+                .contains("<!-- Licence --><web-app", "<!-- inner -->", "<lookup-name>jms/a<");
+    }
+
+    @Test
+    void anAmendedDescriptorThatIsNoXmlLeavesNoFile() throws IOException {
+        Run run = liberty(redirected("<?xml version='1.1'?>", "<description>&#1;</description>"));
+
+        assertThat(run.err()).contains("nothing was changed", "WEB-INF/web.xml");
+        assertThat(folder.resolve("out")).isEmptyDirectory();
+    }
+
+    /** Returns an application whose web.xml must be amended for Liberty. */
+    private static Packed redirected(String prolog, String content) throws IOException {
+        return war().with(
+                        "WEB-INF/web.xml",
+                        prolog
+                                + webXml(
+                                        content
+                                                + "<resource-env-ref><resource-env-ref-name>in</resource-env-ref-name>"
+                                                + "<resource-env-ref-type>jakarta.jms.Queue</resource-env-ref-type>"
+                                                + "<lookup-name>java:/jms/a</lookup-name></resource-env-ref>"));
+    }
+
+    @Test
     void anExternalEntityIsRefused() throws IOException {
         Path other = Files.writeString(folder.resolve("other.txt"), "private");
         String xml =

@@ -3,6 +3,9 @@ package io.mpreg.cli.jms.archive;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mpreg.cli.terminal.CommandFailure;
+import org.w3c.dom.Node;
+import org.w3c.dom.Comment;
+import java.util.function.UnaryOperator;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -49,8 +52,12 @@ public final class Descriptor {
 
     /** Reads a file of a server. */
     public static Descriptor read(Path file) throws IOException {
-        return new Descriptor(
-                "", file.toString(), parse(file.toString(), Files.readAllBytes(file)), true);
+        return read(file, Files.readAllBytes(file));
+    }
+
+    /** Reads content as that of a server's file. */
+    public static Descriptor read(Path file, byte[] content) {
+        return new Descriptor("", file.toString(), parse(file.toString(), content), true);
     }
 
     /** Creates a file that the application does not have. */
@@ -58,7 +65,21 @@ public final class Descriptor {
         return new Descriptor(archive, name, parse(name, xml.getBytes(UTF_8)), false);
     }
 
+    /** Returns the new content of a file, or fails if it does not parse. */
+    public static byte[] checked(String label, byte[] content) {
+        parse(
+                content,
+                cause ->
+                        "nothing was changed, because the new %s%s; check the unusual markup of the original"
+                                .formatted(label, cause));
+        return content;
+    }
+
     private static Document parse(String label, byte[] bytes) {
+        return parse(bytes, cause -> label + cause + "; correct the file");
+    }
+
+    private static Document parse(byte[] bytes, UnaryOperator<String> refusal) {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();
             factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
@@ -78,8 +99,7 @@ public final class Descriptor {
         } catch (SAXException | IOException e) {
             String line = e instanceof SAXParseException at ? ", line " + at.getLineNumber() : "";
             throw CommandFailure.wrongUse(
-                    "%s%s cannot be read as XML (%s); correct the file"
-                            .formatted(label, line, e.getMessage()));
+                    refusal.apply(line + " cannot be read as XML (" + e.getMessage() + ")"));
         } catch (ParserConfigurationException e) {
             throw new IllegalStateException(e);
         }
@@ -150,14 +170,20 @@ public final class Descriptor {
         }
     }
 
-    /** Returns the present content in UTF-8. */
+    /** Returns the present content in UTF-8, with the comments around the root. */
     public byte[] bytes() {
         try {
             Transformer writer = TransformerFactory.newDefaultInstance().newTransformer();
             writer.setOutputProperty(OutputKeys.OMIT_XML_DECLARATION, "yes");
             StringWriter text = new StringWriter();
-            writer.transform(new DOMSource(document.getDocumentElement()), new StreamResult(text));
-            return ("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n" + text + "\n").getBytes(UTF_8);
+            text.append("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
+            for (Node node = document.getFirstChild(); node != null; node = node.getNextSibling()) {
+                if (node instanceof Element || node instanceof Comment) {
+                    writer.transform(new DOMSource(node), new StreamResult(text));
+                    text.append('\n');
+                }
+            }
+            return checked(path(), text.toString().getBytes(UTF_8));
         } catch (TransformerException e) {
             throw new IllegalStateException(e);
         }
