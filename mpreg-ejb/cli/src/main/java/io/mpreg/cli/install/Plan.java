@@ -2,6 +2,7 @@ package io.mpreg.cli.install;
 
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Row;
+import io.mpreg.cli.jms.archive.Descriptor;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -27,26 +28,27 @@ import java.util.zip.CRC32;
  * full disk or a refusal changes nothing.
  */
 final class Plan {
-    /** Content that takes time to make. */
-    interface Content {
-        byte[] make() throws IOException;
-    }
-
-    private final Map<Path, Content> writes = new LinkedHashMap<>();
+    private final Map<Path, byte[]> writes = new LinkedHashMap<>();
     private final Map<Path, Path> originals = new HashMap<>();
     private final List<Path> removals = new ArrayList<>();
     private final List<Path> emptied = new ArrayList<>();
     private final List<Row> steps = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
     /** Writes a file, and returns false instead if it has that content. */
     boolean write(Path file, byte[] content, String purpose) throws IOException {
         boolean differs =
                 !Files.isRegularFile(file) || !Arrays.equals(Files.readAllBytes(file), content);
         if (differs) {
-            make(file, () -> content, purpose);
+            replace(file, content, purpose);
         }
         return differs;
+    }
+
+    /** Works like {@link #write}, but refuses content that does not parse. */
+    boolean writeXml(Path file, byte[] content, String purpose) throws IOException {
+        return write(file, Descriptor.checked(file.toString(), content), purpose);
     }
 
     /** Copies a file with its rights, since it may hold passwords. */
@@ -55,7 +57,7 @@ final class Plan {
         write(to, Files.readAllBytes(from), purpose);
     }
 
-    void make(Path file, Content content, String purpose) throws IOException {
+    private void replace(Path file, byte[] content, String purpose) throws IOException {
         boolean exists = Files.exists(file);
         if (Files.isDirectory(file)) {
             throw CommandFailure.wrongUse(file + " is a folder; remove it");
@@ -106,6 +108,14 @@ final class Plan {
         notes.add(text);
     }
 
+    void warn(String text) {
+        warnings.add(text);
+    }
+
+    List<String> warnings() {
+        return warnings;
+    }
+
     List<Row> steps() {
         return steps;
     }
@@ -117,14 +127,14 @@ final class Plan {
     void apply() throws IOException {
         Map<Path, Path> drafts = new LinkedHashMap<>();
         try {
-            for (Map.Entry<Path, Content> write : writes.entrySet()) {
+            for (Map.Entry<Path, byte[]> write : writes.entrySet()) {
                 Path folder = existing(folderOf(write.getKey()));
                 Path draft = folder.resolve(".mpreg-" + drafts.size() + ".part");
-                byte[] content = write.getValue().make();
                 drafts.put(write.getKey(), draft);
                 Files.write(draft, new byte[0]);
                 adopt(draft, originals.getOrDefault(write.getKey(), existing(write.getKey())));
-                Files.write(draft, content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+                Files.write(
+                        draft, write.getValue(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             }
             for (Map.Entry<Path, Path> draft : drafts.entrySet()) {
                 createFolder(folderOf(draft.getKey()));

@@ -79,6 +79,7 @@ final class ServerFolder {
                                                         step.text("file"),
                                                         step.text("purpose"))));
         plan.notes().forEach(note -> lines.add("Note: " + note + "."));
+        plan.warnings().forEach(warning -> lines.add("Warning: " + warning + "."));
         lines.add(
                 plan.steps().isEmpty()
                         ? "Nothing to change."
@@ -89,6 +90,8 @@ final class ServerFolder {
                         plan.steps().stream().map(Row::fields).toList(),
                         "notes",
                         plan.notes(),
+                        "warnings",
+                        plan.warnings(),
                         "dryRun",
                         dryRun),
                 lines);
@@ -120,7 +123,10 @@ final class ServerFolder {
         }
         if (!Plan.list(base.resolve("configuration"), ".*\\.xml").isEmpty()) {
             return new WildFlyInstaller(
-                    base, home(base.resolve(".."), "jboss-modules.jar"), config);
+                    base,
+                    home(base.resolve(".."), "jboss-modules.jar"),
+                    config,
+                    terminal::variable);
         }
         List<Path> servers = Plan.list(server.resolve("usr/servers"), "[^.].*");
         throw CommandFailure.wrongUse(

@@ -4,20 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.cli.terminal.CommandFailure;
+import java.util.function.Function;
+import java.util.Optional;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The installation in WildFly: modules, deployments, and the shipped scripts on one configuration.
- */
+/** The installation in WildFly: modules, deployments, and the edits of one configuration. */
 final class WildFlyInstaller implements Installer {
     /** The ending of the configuration's copy from before the installation. */
     private static final String BEFORE = ".before-mpreg";
@@ -41,8 +38,15 @@ final class WildFlyInstaller implements Installer {
     private final Path checksum;
 
     private final WildFlyConfig config;
+    private final Function<String, Optional<String>> environment;
 
-    WildFlyInstaller(Path base, Path home, @Nullable String name) throws IOException {
+    WildFlyInstaller(
+            Path base,
+            Path home,
+            @Nullable String name,
+            Function<String, Optional<String>> environment)
+            throws IOException {
+        this.environment = environment;
         this.base = base;
         this.home = home;
         // A server outside the home folder leaves that alone.
@@ -98,29 +102,11 @@ final class WildFlyInstaller implements Installer {
 
     @Override
     public void install(Release release, Wishes wishes, Plan plan) throws IOException {
-        check(wishes);
-        List<String> commands = new ArrayList<>();
-        List<String> purposes = new ArrayList<>();
-        if (!config.servesNode() || (wishes.tune && config.hasDefaultRequestLimit())) {
-            commands.addAll(
-                    script(
-                            release.text("wildfly/mpreg.cli"),
-                            paragraph -> wishes.tune || !paragraph.contains("max-post-size")));
-            purposes.add(
-                    "MicroProfile Fault Tolerance and Health"
-                            + (wishes.tune ? ", requests of 32 MiB" : ""));
-        }
-        if (wishes.jms && !(config.hasAdapter() && (wishes.beside || config.isDefaultProvider()))) {
-            commands.addAll(
-                    script(
-                            release.text("wildfly/messaging/mpreg-jms.cli"),
-                            paragraph ->
-                                    !wishes.beside || !paragraph.contains("default-bindings")));
-            purposes.add(wishes.beside ? "the adapter" : "the adapter as the default provider");
-        }
-        if (!commands.isEmpty()) {
-            configure(commands, String.join(", ", purposes), plan);
-        }
+        WildFlyHome server =
+                new WildFlyHome(home, environment.apply("JBOSS_MODULEPATH").orElse(""));
+        check(wishes, server);
+        server.majorVersion().ifPresent(version -> Tested.WILDFLY.noteIfNewer(version, plan));
+        configure(wishes, server, plan);
         module("api", "wildfly/module.xml", release, plan);
         deploy("mpreg.ear", release, plan);
         if (wishes.jms || config.hasAdapter()) {
@@ -141,19 +127,22 @@ final class WildFlyInstaller implements Installer {
             plan.note(
                     "the server's own broker keeps its names, such as java:/JmsXA, and gets what is sent through them; see docs/how-to/jms-move.md");
         }
+        WildFlyProperties properties = new WildFlyProperties(config, home, environment);
+        Exposure.check(new WildFlyListeners(config, properties).bindings(), properties::key, plan);
     }
 
-    private void check(Wishes wishes) throws IOException {
+    private void check(Wishes wishes, WildFlyHome server) throws IOException {
         if (wishes.sessions) {
             throw CommandFailure.wrongUse(
                     "--sessions is for Open Liberty; WildFly keeps sessions in its own cache");
         }
-        if (!Plan.list(
-                        home.resolve("modules/system/layers/base/javax/servlet/api/main"),
-                        ".*\\.jar")
-                .isEmpty()) {
+        if (Boolean.FALSE.equals(wishes.health)) {
             throw CommandFailure.wrongUse(
-                    "MPREG needs Jakarta EE 10, which WildFly has since version 27; upgrade it, or run MPREG in another server and connect to that");
+                    "--no-health is for Open Liberty; WildFly answers /health on its management port, where it hides nothing");
+        }
+        if (server.isBeforeJakarta()) {
+            throw CommandFailure.wrongUse(
+                    "MPREG needs at least Jakarta EE 10, which WildFly has since version 27; upgrade it, or run MPREG in another server and connect to that");
         }
         List<String> missing = SUBSYSTEMS.stream().filter(name -> !config.has(name)).toList();
         if (!missing.isEmpty()) {
@@ -195,40 +184,40 @@ final class WildFlyInstaller implements Installer {
         }
     }
 
-    /** Returns the commands in the wanted paragraphs of a shipped script. */
-    private static List<String> script(String text, Predicate<String> wanted) {
-        return Stream.of(text.split("\n\n", -1))
-                .filter(wanted)
-                .flatMap(String::lines)
-                .filter(line -> !line.matches("#.*|embed-server .*|stop-embedded-server"))
-                .toList();
-    }
-
     private boolean isUnedited() throws IOException {
         return Files.exists(before)
                 && Files.exists(checksum)
                 && Files.readString(checksum).equals(Plan.checksum(Files.readAllBytes(file)));
     }
 
-    private void configure(List<String> commands, String purpose, Plan plan) throws IOException {
+    private void configure(Wishes wishes, WildFlyHome server, Plan plan) throws IOException {
+        WildFlyEdits edits = new WildFlyEdits(file);
+        List<String> purposes = new ArrayList<>();
+        if (edits.add(WildFlySubsystem.FAULT_TOLERANCE, server)) {
+            purposes.add("MicroProfile Fault Tolerance");
+        }
+        if (edits.add(WildFlySubsystem.HEALTH, server)) {
+            purposes.add("MicroProfile Health");
+        }
+        if (wishes.tune && edits.allowLargeRequests()) {
+            purposes.add("requests of 32 MiB");
+        }
+        if (wishes.jms && !(config.hasAdapter() && (wishes.beside || config.isDefaultProvider()))) {
+            edits.add(WildFlySubsystem.MESSAGING, server);
+            edits.addAdapter(!wishes.beside);
+            purposes.add(wishes.beside ? "the adapter" : "the adapter as the default provider");
+        }
+        if (purposes.isEmpty()) {
+            return;
+        }
         boolean restorable = Files.exists(before) ? isUnedited() : !config.hasAdapter();
         if (!Files.exists(before)) {
             plan.copy(file, before, "for mpreg uninstall");
         }
-        AtomicReference<String> sum = new AtomicReference<>("");
-        plan.make(
-                file,
-                () -> {
-                    byte[] edited = WildFlyCli.edit(home, file, commands);
-                    sum.set(Plan.checksum(edited));
-                    return edited;
-                },
-                purpose);
+        byte[] edited = edits.bytes();
+        plan.writeXml(file, edited, String.join(", ", purposes));
         if (restorable) {
-            plan.make(
-                    checksum,
-                    () -> String.valueOf(sum.get()).getBytes(UTF_8),
-                    "for mpreg uninstall");
+            plan.write(checksum, Plan.checksum(edited).getBytes(UTF_8), "for mpreg uninstall");
         }
     }
 
@@ -236,7 +225,7 @@ final class WildFlyInstaller implements Installer {
             throws IOException {
         Path folder = modules.resolve(name).resolve("main");
         String jar = "mpreg-" + name + ".jar";
-        plan.write(
+        plan.writeXml(
                 folder.resolve("module.xml"),
                 release.bytes(descriptor),
                 "the module mpreg." + name);
@@ -282,16 +271,11 @@ final class WildFlyInstaller implements Installer {
     public void uninstall(Plan plan) throws IOException {
         refuseManagedNode();
         if (isUnedited()) {
-            plan.write(file, Files.readAllBytes(before), "as before the installation");
+            plan.writeXml(file, Files.readAllBytes(before), "as before the installation");
         } else {
-            List<String> commands =
-                    config.undo(Files.exists(before) ? WildFlyConfig.read(before) : config);
-            if (!commands.isEmpty()) {
-                plan.make(
-                        file,
-                        () -> WildFlyCli.edit(home, file, commands),
-                        "without MPREG, and with your later changes");
-            }
+            WildFlyEdits edits = new WildFlyEdits(file);
+            edits.undo(Files.exists(before) ? WildFlyConfig.read(before) : config);
+            plan.writeXml(file, edits.bytes(), "without MPREG, and with your later changes");
         }
         plan.remove(before, "the installer's record");
         plan.remove(checksum, "the installer's record");

@@ -1,5 +1,6 @@
 package io.mpreg.cli.install;
 
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
@@ -25,4 +26,11 @@ final class Wishes {
             description =
                     "Also changes settings that all applications share: Liberty's write timeout for faster clients, or WildFly's largest request.")
     boolean tune;
+
+    @Option(
+            names = "--health",
+            negatable = true,
+            description =
+                    "Whether Open Liberty gets mpHealth, which hides /health of an application at /. Default: as at the last installation, or yes.")
+    @Nullable Boolean health;
 }
