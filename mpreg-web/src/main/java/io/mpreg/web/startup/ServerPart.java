@@ -1,35 +1,33 @@
 package io.mpreg.web.startup;
 
-/** A part of the application server that a node needs, with its name on each server. */
+/**
+ * A part of the application server that a node needs, with its name on each server. The version of
+ * a feature depends on the server's level of Jakarta EE.
+ */
 enum ServerPart {
-    EJB("Enterprise Beans (EJB)", "jakarta.ejb.Singleton", "enterpriseBeansLite-4.0", "ejb3"),
-    CDI("CDI", "jakarta.enterprise.inject.spi.CDI", "cdi-4.0", "weld"),
+    EJB("Enterprise Beans (EJB)", "jakarta.ejb.Singleton", "enterpriseBeansLite", "ejb3"),
+    CDI("CDI", "jakarta.enterprise.inject.spi.CDI", "cdi", "weld"),
     WEBSOCKET(
             "Jakarta WebSocket",
             "jakarta.websocket.server.ServerContainer",
-            "websocket-2.1",
+            "websocket",
             "undertow"),
     CONCURRENCY(
             "Jakarta Concurrency",
             "jakarta.enterprise.concurrent.ManagedThreadFactory",
-            "concurrent-3.0",
+            "concurrent",
             "ee"),
-    JSONB("JSON-B", "jakarta.json.bind.Jsonb", "jsonb-3.0", "ee"),
+    JSONB("JSON-B", "jakarta.json.bind.Jsonb", "jsonb", "ee"),
     CONFIG(
             "MicroProfile Config",
             "org.eclipse.microprofile.config.Config",
-            "mpConfig-3.1",
+            "mpConfig",
             "microprofile-config-smallrye"),
     FAULT_TOLERANCE(
             "MicroProfile Fault Tolerance",
             "org.eclipse.microprofile.faulttolerance.Retry",
-            "mpFaultTolerance-4.1",
-            "microprofile-fault-tolerance-smallrye"),
-    HEALTH(
-            "MicroProfile Health",
-            "org.eclipse.microprofile.health.HealthCheck",
-            "mpHealth-4.0",
-            "microprofile-health-smallrye");
+            "mpFaultTolerance",
+            "microprofile-fault-tolerance-smallrye");
 
     private final String title;
     private final String apiClass;

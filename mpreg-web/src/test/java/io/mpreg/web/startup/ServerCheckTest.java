@@ -11,13 +11,17 @@ class ServerCheckTest {
     }
 
     @Test
+    void healthIsOptional() {
+        assertThat(ServerCheck.finding(name -> !name.contains(".health."), false)).isEmpty();
+    }
+
+    @Test
     void allMissingFeaturesOfLibertyAreInOneLine() {
         assertThat(ServerCheck.finding(name -> name.startsWith("jakarta."), false).orElseThrow())
                 .hasLineCount(1)
                 .contains(
-                        "MicroProfile Fault Tolerance (feature mpFaultTolerance-4.1)",
-                        "mpConfig-3.1",
-                        "mpHealth-4.0")
+                        "MicroProfile Fault Tolerance (feature mpFaultTolerance)",
+                        "(feature mpConfig)")
                 .doesNotContain("EJB");
     }
 

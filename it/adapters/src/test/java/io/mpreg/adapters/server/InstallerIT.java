@@ -14,11 +14,14 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +36,7 @@ class InstallerIT {
     @TempDir Path folder;
     private Path server;
     private Path home;
+    private List<String> launcher = List.of();
 
     @BeforeEach
     void create() throws IOException {
@@ -45,6 +49,7 @@ class InstallerIT {
                 new ProcessBuilder(
                         tree.commandLine().toString(), verb, server.toString(), "--home=" + home);
         command.command().addAll(List.of(options));
+        command.command().addAll(0, launcher);
         Tool.run(verb, command, folder.resolve("out"));
         return Files.readString(folder.resolve("out"));
     }
@@ -88,7 +93,7 @@ class InstallerIT {
                 xml("mpMetrics-5.0", "<include location='server.xml'/>"));
         Map<Path, Integer> before = files();
 
-        assertThat(mpreg("install", "--dry-run")).contains(chosen);
+        assertThat(mpreg("install", "--dry-run")).contains(chosen).doesNotContain("untested");
         assertThat(files()).isEqualTo(before);
     }
 
@@ -132,6 +137,20 @@ class InstallerIT {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    void aSecretThatOnlyTheServerMayReadIsANote() throws IOException {
+        Files.writeString(server.resolve("server.xml"), "<server/>");
+        Path secret = Files.writeString(server.resolve("server.env"), "PASSWORD=secret");
+        Files.setPosixFilePermissions(secret, Set.of());
+        if (Files.isReadable(secret)) {
+            // The command runs without root's right to read every file.
+            launcher = List.of("setpriv", "--bounding-set=-dac_override,-dac_read_search");
+        }
+
+        assertThat(mpreg("install")).contains("server.env cannot be read", "Installed.");
+    }
+
+    @Test
     void anUpgradeKeepsThePartsAndUninstallRestoresEveryByte() throws IOException {
         Files.writeString(
                 server.resolve("server.xml"),
@@ -154,6 +173,49 @@ class InstallerIT {
 
         mpreg("uninstall");
         assertThat(files()).isEqualTo(before);
+    }
+
+    @Test
+    void wildFlyReadsTheEditsAsTheResultOfTheScriptsAndItsOwnTextCanBeUndone() throws IOException {
+        home = tree.wildfly();
+        Path original = home.resolve("standalone/configuration/standalone.xml");
+        Path files = Files.createDirectory(server.resolve("configuration"));
+        Path installed = Files.copy(original, files.resolve("standalone.xml"));
+        assertThat(mpreg("install", "--jms", "--tune")).doesNotContain("untested", "Warning");
+        Path scripted = Files.copy(original, files.resolve("standalone-mpreg.xml"));
+
+        Path scripts = Path.of("../../liberty-config/src/main/wildfly");
+        jbossCli(
+                (Files.readString(scripts.resolve("mpreg.cli"))
+                                        + Files.readString(
+                                                scripts.resolve("messaging/mpreg-jms.cli")))
+                                .replaceFirst("(?s)stop-embedded-server.*?embed-server [^\n]*", "")
+                        + """
+                        embed-server --server-config=standalone.xml
+                        /system-property=rewrite:add
+                        /system-property=rewrite:remove
+                        stop-embedded-server
+                        """);
+        assertThat(lines(installed)).isEqualTo(lines(scripted));
+
+        mpreg("uninstall");
+        assertThat(lines(installed)).isEqualTo(lines(original));
+    }
+
+    private static List<String> lines(Path file) throws IOException {
+        return Files.readAllLines(file).stream().filter(line -> !line.isBlank()).sorted().toList();
+    }
+
+    private void jbossCli(String script) throws IOException {
+        ProcessBuilder command =
+                new ProcessBuilder(
+                                "sh",
+                                home.resolve("bin/jboss-cli.sh").toString(),
+                                "--file=" + Files.writeString(folder.resolve("all.cli"), script))
+                        .directory(server.toFile());
+        command.environment()
+                .put("JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1 -Djboss.server.base.dir=.");
+        Tool.run("jboss-cli", command, folder.resolve("out"));
     }
 
     @Test

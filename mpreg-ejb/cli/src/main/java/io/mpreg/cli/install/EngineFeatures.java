@@ -1,16 +1,15 @@
 package io.mpreg.cli.install;
 
+import io.mpreg.cli.jms.archive.XmlElement;
 import io.mpreg.cli.terminal.CommandFailure;
 import java.io.IOException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Takes Liberty's messaging engine out of a server's features, and puts it back. While it is there
@@ -22,82 +21,47 @@ final class EngineFeatures {
 
     private static final String BEGIN = "<!-- mpreg install replaces ";
     private static final String END = "<!-- end of mpreg install -->";
-    private static final Pattern FEATURE =
-            Pattern.compile("(?s)<!--.*?-->|<feature\\s*>([^<]*)</feature\\s*>");
     private static final Pattern EDIT = Pattern.compile("(?s)" + BEGIN + "(.*?) -->.*?" + END);
 
     private EngineFeatures() {}
 
     static void remove(Path file, LibertyConfig config, FeatureChoice features, Plan plan)
             throws IOException {
-        boolean edited =
-                edit(
-                        file,
-                        plan,
-                        "its features without Liberty's messaging engine",
-                        text ->
-                                FEATURE.matcher(text)
-                                        .replaceAll(
-                                                found -> {
-                                                    String name =
-                                                            found.group(1) == null
-                                                                    ? ""
-                                                                    : config.expand(
-                                                                            found.group(1).strip());
-                                                    List<String> rest =
-                                                            features.without(name, ENGINE);
-                                                    String line =
-                                                            (text.contains("\r\n") ? "\r\n" : "\n")
-                                                                    + text.substring(
-                                                                                    text
-                                                                                                    .lastIndexOf(
-                                                                                                            '\n',
-                                                                                                            found
-                                                                                                                    .start())
-                                                                                            + 1,
-                                                                                    found.start())
-                                                                            .replaceFirst(
-                                                                                    "\\S.*", "");
-                                                    return Matcher.quoteReplacement(
-                                                            rest.contains(name)
-                                                                    ? found.group()
-                                                                    : rest.stream()
-                                                                            .map(
-                                                                                    part ->
-                                                                                            "<feature>"
-                                                                                                    + part
-                                                                                                    + "</feature>"
-                                                                                                    + line)
-                                                                            .collect(
-                                                                                    Collectors
-                                                                                            .joining(
-                                                                                                    "",
-                                                                                                    BEGIN
-                                                                                                            + found
-                                                                                                                    .group()
-                                                                                                            + " -->"
-                                                                                                            + line,
-                                                                                                    END)));
-                                                }));
-        if (!edited) {
-            throw CommandFailure.wrongUse(
-                    file
-                            + " has a feature with Liberty's messaging engine that cannot be edited; write it as <feature>NAME</feature>");
+        XmlText xml = new XmlText(file);
+        for (XmlElement feature : xml.root().within("featureManager")) {
+            String name = config.text(feature);
+            List<String> rest = features.without(name, ENGINE);
+            if (!feature.tag().equals("feature") || rest.contains(name)) {
+                continue;
+            }
+            // The former element is kept in a comment, which cannot hold two hyphens.
+            if (xml.source(feature).contains("--")) {
+                throw CommandFailure.wrongUse(
+                        file
+                                + " has a feature with Liberty's messaging engine that cannot be edited; write it as <feature>"
+                                + name
+                                + "</feature>");
+            }
+            List<String> pieces = new ArrayList<>();
+            pieces.add(BEGIN + xml.source(feature) + " -->");
+            rest.forEach(part -> pieces.add("<feature>" + part + "</feature>"));
+            pieces.add(END);
+            xml.replace(feature, pieces);
         }
+        plan.writeXml(file, xml.bytes(), "its features without Liberty's messaging engine");
     }
 
     static void restore(Path file, Plan plan) throws IOException {
-        edit(file, plan, "its former features", text -> EDIT.matcher(text).replaceAll("$1"));
+        byte[] present = Files.readAllBytes(file);
+        byte[] former = restored(present);
+        if (!Arrays.equals(present, former)) {
+            plan.writeXml(file, former, "its former features");
+        }
     }
 
-    private static boolean edit(Path file, Plan plan, String purpose, UnaryOperator<String> change)
-            throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        Charset charset =
-                bytes[2] == 0
-                        ? StandardCharsets.UTF_16BE
-                        : bytes[3] == 0 ? StandardCharsets.UTF_16LE : StandardCharsets.ISO_8859_1;
-        return plan.write(
-                file, change.apply(new String(bytes, charset)).getBytes(charset), purpose);
+    /** Returns the content of a file as it was before the installer's edits. */
+    static byte[] restored(byte[] content) {
+        Charset charset = XmlText.charsetOf(content);
+        return EDIT.matcher(new String(content, charset)).replaceAll("$1").getBytes(charset);
     }
 }

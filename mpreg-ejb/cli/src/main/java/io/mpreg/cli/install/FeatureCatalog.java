@@ -2,6 +2,9 @@ package io.mpreg.cli.install;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayInputStream;
+import java.util.Properties;
+import java.util.Comparator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +37,9 @@ final class FeatureCatalog {
      *
      * @param name its name in {@code server.xml}; empty for a private one
      * @param needs the symbolic names of which it needs one each, the preferred first
+     * @param platforms the platforms that have it, such as {@code microProfile-7.0}
      */
-    record Feature(String symbol, String name, List<List<String>> needs) {
+    record Feature(String symbol, String name, List<List<String>> needs, List<String> platforms) {
         /**
          * Returns its name without the version, in lower case; for a private one a dot and the last
          * part.
@@ -58,8 +62,14 @@ final class FeatureCatalog {
 
     private final Map<String, Feature> bySymbol = new TreeMap<>();
     private final Map<String, Feature> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final String productVersion;
 
     FeatureCatalog(Path home) throws IOException {
+        Properties product = new Properties();
+        for (Path file : Plan.list(home.resolve("lib/versions"), "openliberty\\.properties")) {
+            product.load(new ByteArrayInputStream(Files.readAllBytes(file)));
+        }
+        this.productVersion = product.getProperty("com.ibm.websphere.productVersion", "").strip();
         for (Path file : Plan.list(home.resolve("lib/features"), ".*\\.mf")) {
             // Their lines are too long for java.util.jar.Manifest.
             Map<String, String> headers = new HashMap<>();
@@ -78,7 +88,8 @@ final class FeatureCatalog {
                                     .map(MatchResult::group)
                                     .filter(clause -> clause.contains("osgi.subsystem.feature"))
                                     .map(FeatureCatalog::choices)
-                                    .toList());
+                                    .toList(),
+                            List.of(headers.getOrDefault("WLP-Platform", "").split(" *, *", -1)));
             bySymbol.put(feature.symbol, feature);
             byName.put(feature.name, feature);
         }
@@ -105,14 +116,20 @@ final class FeatureCatalog {
         return Optional.ofNullable(byName.getOrDefault(name, bySymbol.get(name)));
     }
 
-    /** Returns the versions of a public feature, the oldest first. */
+    /** Returns the features of a family that have a version, the oldest first. */
     List<Feature> versions(String family) {
-        return byName.values().stream()
+        return bySymbol.values().stream()
                 .filter(
                         feature ->
                                 feature.family().equalsIgnoreCase(family)
                                         && !feature.version().isEmpty())
+                .sorted(Comparator.comparing(Feature::version, Tested.ORDER))
                 .toList();
+    }
+
+    /** Returns the version of Liberty itself; empty if it does not tell. */
+    String productVersion() {
+        return productVersion;
     }
 
     /** The features as they resolve if some families have a fixed version. */

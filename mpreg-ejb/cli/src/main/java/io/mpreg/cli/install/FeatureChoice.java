@@ -3,9 +3,11 @@ package io.mpreg.cli.install;
 import io.mpreg.cli.install.FeatureCatalog.Feature;
 import io.mpreg.cli.terminal.CommandFailure;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -14,86 +16,35 @@ import java.util.stream.Stream;
  * Liberty load no feature at all.
  */
 final class FeatureChoice {
-    private static final List<String> OF_THE_NODE =
-            List.of(
-                    "servlet",
-                    "websocket",
-                    "cdi",
-                    "enterpriseBeansLite",
-                    "concurrent",
-                    "jsonb",
-                    "mpConfig",
-                    "mpFaultTolerance",
-                    "mpHealth");
-
-    /** The versions for Jakarta EE 10, by preference. */
-    private static final List<String> MICROPROFILE = List.of("7.0", "7.1", "6.1", "6.0");
-
     private final FeatureCatalog catalog;
     private final List<Feature> present = new ArrayList<>();
-    private final Map<String, String> versions = new HashMap<>(Map.of(".eecompatible", "10.0"));
-    private final List<String> added = new ArrayList<>();
+
+    /** The versions of the server's features and the chosen levels, by family. */
+    private final Map<String, String> versions = new HashMap<>();
 
     /**
      * Makes the choice.
      *
      * @param platforms the platforms of the versionless features
+     * @param needed the families of the features that MPREG needs
      * @throws CommandFailure if no versions fit
      */
-    FeatureChoice(FeatureCatalog catalog, List<String> features, List<String> platforms) {
+    FeatureChoice(
+            FeatureCatalog catalog,
+            List<String> features,
+            List<String> platforms,
+            List<String> needed) {
         this.catalog = catalog;
         // The features of a user or another product have a prefix, and are not in the catalog.
         features.stream()
                 .filter(name -> !name.isEmpty() && !name.contains(":"))
                 .forEach(name -> present.add(installed(name)));
-        List<String> older =
-                Stream.concat(
-                                platforms.stream()
-                                        .filter(
-                                                name ->
-                                                        !name.matches(
-                                                                "(?i)jakartaee-10\\.0|microProfile-[67]\\.\\d")),
-                                unfit().stream())
-                        .toList();
-        if (!older.isEmpty()) {
-            throw CommandFailure.wrongUse(
-                    "MPREG needs Jakarta EE 10, and the server has "
-                            + String.join(", ", older)
-                            + ". Move it to Jakarta EE 10, or run MPREG in another server and connect to that");
-        }
+        platforms.forEach(FeatureChoice::refuseUnknown);
+        refuseOlder(platforms);
         present.stream()
                 .filter(feature -> !feature.version().isEmpty())
                 .forEach(feature -> versions.put(feature.family(), feature.version()));
-        List<String> named =
-                platforms.stream()
-                        .filter(name -> name.matches("(?i)micro.*"))
-                        .map(name -> name.substring(name.indexOf('-') + 1))
-                        .toList();
-        String refusal = "";
-        for (String microProfile : named.isEmpty() ? MICROPROFILE : named) {
-            versions.put(".mpcompatible", microProfile);
-            versions.put(".mpversion", microProfile);
-            List<String> missing =
-                    OF_THE_NODE.stream().filter(family -> fitting(family).isEmpty()).toList();
-            if (missing.isEmpty()) {
-                addMissing();
-                return;
-            }
-            if (refusal.isEmpty() && unfit().isEmpty()) {
-                refusal =
-                        "this Liberty lacks "
-                                + String.join(", ", missing)
-                                + " for Jakarta EE 10 and MicroProfile "
-                                + microProfile
-                                + "; add them with bin/featureUtility installFeature";
-            }
-        }
-        throw CommandFailure.wrongUse(
-                refusal.isEmpty()
-                        ? "the features "
-                                + features
-                                + " fit no MicroProfile from 6.0 to 7.1 together; take them from one version"
-                        : refusal);
+        chooseLevels(platforms, needed);
     }
 
     private Feature installed(String name) {
@@ -110,12 +61,80 @@ final class FeatureChoice {
                                                         + "; add it with bin/featureUtility installFeature"));
     }
 
-    private List<String> unfit() {
-        FeatureCatalog.Fixed fixed = catalog.new Fixed(versions);
-        return present.stream().filter(feature -> !fixed.fits(feature)).map(Feature::name).toList();
+    private static void refuseUnknown(String platform) {
+        if (Stream.of(Standard.values()).noneMatch(standard -> standard.has(platform))) {
+            throw CommandFailure.wrongUse(
+                    "the platform "
+                            + platform
+                            + " is unknown; "
+                            + (platform.contains("${")
+                                    ? "set that variable in the environment of this command"
+                                    : "write it like jakartaee-10.0 or microProfile-7.0"));
+        }
     }
 
+    private void refuseOlder(List<String> platforms) {
+        List<FeatureCatalog.Fixed> levels =
+                Standard.JAKARTA_EE.levels(catalog).stream()
+                        .map(level -> catalog.new Fixed(Map.of(Standard.JAKARTA_EE.family, level)))
+                        .toList();
+        List<String> older = new ArrayList<>();
+        for (Standard standard : Standard.values()) {
+            platforms.stream().filter(standard::isTooOld).forEach(older::add);
+        }
+        present.stream()
+                .filter(feature -> levels.stream().noneMatch(level -> level.fits(feature)))
+                .forEach(feature -> older.add(feature.name()));
+        if (!older.isEmpty()) {
+            throw CommandFailure.wrongUse(
+                    "MPREG needs at least Jakarta EE 10 and MicroProfile 6, and the server has "
+                            + String.join(", ", older)
+                            + ". Move it to a newer level, or run MPREG in another server and connect to that");
+        }
+    }
+
+    private void chooseLevels(List<String> platforms, List<String> needed) {
+        String lack = "";
+        for (String ee : Standard.JAKARTA_EE.levels(catalog, platforms)) {
+            for (String microProfile : Standard.MICROPROFILE.levels(catalog, platforms)) {
+                versions.put(Standard.JAKARTA_EE.family, ee);
+                versions.put(Standard.MICROPROFILE.family, microProfile);
+                versions.put(".mpversion", microProfile);
+                if (!levelsFit()) {
+                    continue;
+                }
+                List<String> missing =
+                        needed.stream().filter(family -> fitting(family).isEmpty()).toList();
+                if (missing.isEmpty()) {
+                    return;
+                }
+                if (lack.isEmpty()) {
+                    lack =
+                            "this Liberty lacks %s for Jakarta EE %s and MicroProfile %s; add them with bin/featureUtility installFeature"
+                                    .formatted(String.join(", ", missing), ee, microProfile);
+                }
+            }
+        }
+        throw CommandFailure.wrongUse(
+                lack.isEmpty()
+                        ? Stream.concat(platforms.stream(), present.stream().map(Feature::name))
+                                        .toList()
+                                + " fit no MicroProfile and Jakarta EE of this Liberty together; take them from one level of each"
+                        : lack);
+    }
+
+    /** Returns whether the levels fit each other, and the server's features. */
+    private boolean levelsFit() {
+        FeatureCatalog.Fixed fixed = catalog.new Fixed(versions);
+        return present.stream().allMatch(fixed::fits)
+                && catalog.versions(Standard.MICROPROFILE.family).stream()
+                        .filter(level -> level.version().equals(level(Standard.MICROPROFILE)))
+                        .allMatch(fixed::fits);
+    }
+
+    /* Some features of MicroProfile fit any level, so those that the level names come first. */
     private Optional<Feature> fitting(String family) {
+        String platform = "microProfile-" + level(Standard.MICROPROFILE);
         return catalog.versions(family).stream()
                 .filter(
                         candidate -> {
@@ -124,33 +143,41 @@ final class FeatureChoice {
                             FeatureCatalog.Fixed fixed = catalog.new Fixed(with);
                             return fixed.fits(candidate) && present.stream().allMatch(fixed::fits);
                         })
-                .reduce((older, newer) -> newer);
+                .max(
+                        Comparator.comparing(
+                                        (Feature found) -> found.platforms().contains(platform))
+                                .thenComparing(Feature::version, Tested.ORDER));
     }
 
-    /* MicroProfile's are left to an umbrella that has them, so that they follow its version. */
-    private void addMissing() {
-        for (String family : OF_THE_NODE) {
-            Feature feature = fitting(family).orElseThrow();
-            boolean has =
-                    present.contains(feature)
-                            || (family.startsWith("mp")
-                                    && present.stream()
-                                            .anyMatch(
-                                                    own ->
-                                                            own.family().equals("microprofile")
-                                                                    || own.family()
-                                                                            .equals(
-                                                                                    feature
-                                                                                            .family())));
-            if (!has) {
-                added.add(feature.name());
-            }
-        }
+    String level(Standard standard) {
+        return Objects.requireNonNull(versions.get(standard.family));
     }
 
-    /** Returns the features to add. */
-    List<String> added() {
-        return added;
+    /** Returns the name of the chosen feature of a needed family. */
+    String nameOf(String family) {
+        return fitting(family).orElseThrow().name();
+    }
+
+    /**
+     * Returns whether the server lacks the chosen feature of a needed family. MicroProfile's are
+     * left to an umbrella or a versionless feature, so that they follow its version.
+     */
+    boolean lacks(String family) {
+        Feature feature = fitting(family).orElseThrow();
+        return !present.contains(feature)
+                && !(family.startsWith("mp")
+                        && present.stream()
+                                .map(Feature::family)
+                                .anyMatch(List.of("microprofile", feature.family())::contains));
+    }
+
+    /** Returns the server's features that are of a family, or turn one of it on. */
+    List<String> bringing(String family) {
+        FeatureCatalog.Fixed fixed = catalog.new Fixed(versions);
+        return present.stream()
+                .filter(feature -> fixed.brings(feature, family))
+                .map(Feature::name)
+                .toList();
     }
 
     /**

@@ -37,6 +37,6 @@ public final class InstallCommand implements Runnable {
         server.change(
                 terminal,
                 (installer, plan) -> installer.install(files, wishes, plan),
-                "Installed. Start the server, and run mpreg check. A new node asks for no login; see docs/how-to/secure.md.");
+                "Installed. Start the server, and run mpreg check.");
     }
 }

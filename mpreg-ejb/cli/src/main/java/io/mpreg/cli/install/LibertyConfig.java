@@ -39,6 +39,8 @@ final class LibertyConfig {
     private final Map<String, String> defaults = new HashMap<>();
     private final Set<Path> files = new LinkedHashSet<>();
     private final List<XmlElement> elements = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final List<Path> damaged = new ArrayList<>();
 
     /** Reads a server, given the variables of this process. */
     LibertyConfig(Path server, Path home, Function<String, Optional<String>> process)
@@ -75,7 +77,8 @@ final class LibertyConfig {
                 assign(option.substring(2), values);
             }
         }
-        for (Path file : Plan.list(server.resolve("variables"), "[^.].*")) {
+        Path variables = server.resolve("variables");
+        for (Path file : isReadable(variables) ? Plan.list(variables, "[^.].*") : List.<Path>of()) {
             if (file.toString().endsWith(".properties")) {
                 readProperties(file);
             } else {
@@ -90,8 +93,16 @@ final class LibertyConfig {
         }
     }
 
-    private static List<String> lines(Path file) throws IOException {
-        return Files.isRegularFile(file)
+    /* Files with variables often hold passwords, which only the server's user may read. */
+    private boolean isReadable(Path path) {
+        if (Files.exists(path) && !Files.isReadable(path)) {
+            notes.add(path + " cannot be read, so its variables count as not set");
+        }
+        return Files.isReadable(path);
+    }
+
+    private List<String> lines(Path file) throws IOException {
+        return Files.isRegularFile(file) && isReadable(file)
                 ? new String(Files.readAllBytes(file), UTF_8).lines().map(String::strip).toList()
                 : List.of();
     }
@@ -108,7 +119,7 @@ final class LibertyConfig {
     }
 
     private void readProperties(Path file) throws IOException {
-        if (Files.isRegularFile(file) && files.add(file.toRealPath())) {
+        if (Files.isRegularFile(file) && isReadable(file) && files.add(file.toRealPath())) {
             Properties read = new Properties();
             try (InputStream in = Files.newInputStream(file)) {
                 read.load(in);
@@ -131,7 +142,7 @@ final class LibertyConfig {
         if (!Files.isRegularFile(path) || !files.add(path.toRealPath())) {
             return found;
         }
-        XmlElement root = Descriptor.read(path).root();
+        XmlElement root = parse(path);
         if (!root.tag().equals("server")) {
             throw CommandFailure.wrongUse(
                     path + " is no configuration of Liberty: it begins with <" + root.tag() + ">");
@@ -150,25 +161,46 @@ final class LibertyConfig {
         return found;
     }
 
+    /* On a file with CR as line end, an earlier installer's edit is no XML, but can be undone. */
+    private XmlElement parse(Path file) throws IOException {
+        byte[] content = Files.readAllBytes(file);
+        try {
+            return Descriptor.read(file, content).root();
+        } catch (CommandFailure unreadable) {
+            try {
+                XmlElement former = Descriptor.read(file, EngineFeatures.restored(content)).root();
+                damaged.add(file);
+                return former;
+            } catch (CommandFailure alsoBefore) {
+                throw unreadable;
+            }
+        }
+    }
+
     private List<XmlElement> include(Path from, XmlElement include) throws IOException {
         String location =
                 expand(include.attribute("location"))
                         .replaceFirst("^file:(//)?(/(?=\\w:))?", "")
                         .replace('\\', '/');
         String place = from + " includes " + include.attribute("location");
+        boolean optional = Boolean.parseBoolean(expand(include.attribute("optional")));
         if (location.contains("${") || location.matches("\\w\\w+:.*")) {
-            throw CommandFailure.wrongUse(
-                    place
-                            + ", whose features cannot be read; "
-                            + (location.contains("${")
-                                    ? "set that variable in the environment of this command"
-                                    : "include a copy for the installation"));
+            String unread = place + ", whose features cannot be read; ";
+            String remedy =
+                    location.contains("${")
+                            ? "set that variable in the environment of this command"
+                            : "include a copy for the installation";
+            if (!optional) {
+                throw CommandFailure.wrongUse(unread + remedy);
+            }
+            notes.add(unread + "if it has any, " + remedy);
+            return List.of();
         }
         Optional<Path> file =
                 Stream.of(from.resolveSibling(location), server.resolve(location))
                         .filter(Files::exists)
                         .findFirst();
-        if (file.isEmpty() && !Boolean.parseBoolean(include.attribute("optional"))) {
+        if (file.isEmpty() && !optional) {
             throw CommandFailure.wrongUse(
                     place + ", which does not exist; add it, or make the include optional");
         }
@@ -214,6 +246,26 @@ final class LibertyConfig {
             result = next.replaceFirst(Matcher.quoteReplacement(value.get()));
         }
         return result;
+    }
+
+    /** Returns the value of a variable. */
+    Optional<String> value(String name) {
+        return variable(name).map(this::expand);
+    }
+
+    /** Returns the content of an element, with its variables replaced. */
+    String text(XmlElement element) {
+        return expand(element.element().getTextContent().strip());
+    }
+
+    /** Returns a sentence for each part that could not be read. */
+    List<String> notes() {
+        return notes;
+    }
+
+    /** Returns the files that are XML only without the installer's edit. */
+    List<Path> damaged() {
+        return damaged;
     }
 
     /** Returns the folder of the server's logs and work area. */

@@ -3,7 +3,6 @@ package io.mpreg.cli.install;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.cli.jms.archive.Descriptor;
 import io.mpreg.cli.jms.archive.XmlElement;
 import io.mpreg.cli.terminal.CommandFailure;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,6 +32,22 @@ final class LibertyInstaller implements Installer {
     private static final Pattern SIGNATURE =
             Pattern.compile(
                     "(?s)(.*)<!-- mpreg install upgrades this file while it is unchanged: (\\w+) -->\\s*");
+
+    private static final Pattern FEATURE = Pattern.compile("(?<=<feature>)(\\w+)-[\\d.]+");
+    private static final String HEALTH = "mpHealth";
+    private static final String NO_HEALTH =
+            "    <!-- Without the health feature, as asked for. -->\n";
+    private static final List<String> OF_THE_NODE =
+            List.of(
+                    "servlet",
+                    "websocket",
+                    "cdi",
+                    "enterpriseBeansLite",
+                    "concurrent",
+                    "jsonb",
+                    "mpConfig",
+                    "mpFaultTolerance",
+                    HEALTH);
 
     private static final String NODE =
             """
@@ -107,12 +123,14 @@ final class LibertyInstaller implements Installer {
                 .flatMap(manager -> manager.children(tag).stream());
     }
 
-    private String text(XmlElement element) {
-        return config.expand(element.element().getTextContent().strip());
-    }
-
     @Override
     public void install(Release release, Wishes wishes, Plan plan) throws IOException {
+        if (!config.damaged().isEmpty()) {
+            throw CommandFailure.wrongUse(
+                    config.damaged().get(0)
+                            + " is no XML since the edit of an earlier mpreg install; run mpreg uninstall, and install again");
+        }
+        config.notes().forEach(plan::note);
         Map<Path, String> dropIns = new LinkedHashMap<>();
         if (wishes.jms || Files.exists(jms)) {
             String text = release.text("liberty/messaging/mpreg-jms.xml");
@@ -127,7 +145,10 @@ final class LibertyInstaller implements Installer {
         if (wishes.sessions || Files.exists(sessions)) {
             dropIns.put(sessions, release.text("liberty/sessions/mpreg-sessions.xml"));
         }
-        FeatureChoice features = features(dropIns.values());
+        boolean health = wishes.health == null ? !read(node).contains(NO_HEALTH) : wishes.health;
+        List<String> ofTheNode =
+                OF_THE_NODE.stream().filter(family -> health || !family.equals(HEALTH)).toList();
+        FeatureChoice features = features(ofTheNode, dropIns.values(), plan);
         if (wishes.sessions) {
             refuse(
                     element ->
@@ -144,32 +165,33 @@ final class LibertyInstaller implements Installer {
             removeEngine(features, plan);
         }
         copy(release, wishes, plan);
-        declareNode(features, wishes, plan);
+        checkHealth(features, health, wishes, plan);
+        declareNode(
+                ofTheNode.stream().filter(features::lacks).map(features::nameOf).toList(),
+                health,
+                wishes,
+                plan);
         for (Map.Entry<Path, String> dropIn : dropIns.entrySet()) {
             write(
                     dropIn.getKey(),
-                    dropIn.getValue(),
+                    FEATURE.matcher(dropIn.getValue())
+                            .replaceAll(feature -> features.nameOf(feature.group(1))),
                     dropIn.getKey().equals(jms)
                             ? "the adapter and the factory jms/mpreg"
                             : "the sessions of all applications",
                     plan);
         }
+        Exposure.check(new LibertyEndpoints(config).bindings(), config::value, plan);
     }
 
-    private FeatureChoice features(Collection<String> dropIns) throws IOException {
-        List<String> names =
-                Stream.concat(
-                                managed("feature"),
-                                dropIns.stream()
-                                        .flatMap(
-                                                xml ->
-                                                        Descriptor.create("", "drop-in", xml)
-                                                                .root()
-                                                                .within("featureManager")
-                                                                .stream()))
-                        .map(this::text)
-                        .toList();
-        List<String> platforms = new ArrayList<>(managed("platform").map(this::text).toList());
+    private FeatureChoice features(List<String> ofTheNode, Collection<String> dropIns, Plan plan)
+            throws IOException {
+        List<String> needed = new ArrayList<>(ofTheNode);
+        dropIns.stream()
+                .flatMap(text -> FEATURE.matcher(text).results())
+                .forEach(feature -> needed.add(feature.group(1)));
+        List<String> names = managed("feature").map(config::text).toList();
+        List<String> platforms = new ArrayList<>(managed("platform").map(config::text).toList());
         if (names.stream().anyMatch(name -> !name.contains("-"))) {
             for (String preferred :
                     config.environment("PREFERRED_PLATFORM_VERSIONS")
@@ -184,7 +206,35 @@ final class LibertyInstaller implements Installer {
                 }
             }
         }
-        return new FeatureChoice(new FeatureCatalog(config.home), names, platforms);
+        FeatureCatalog catalog = new FeatureCatalog(config.home);
+        FeatureChoice features = new FeatureChoice(catalog, names, platforms, needed);
+        Tested.LIBERTY.noteIfNewer(catalog.productVersion(), plan);
+        for (Standard standard : Standard.values()) {
+            standard.tested.noteIfNewer(features.level(standard), plan);
+        }
+        return features;
+    }
+
+    private void checkHealth(FeatureChoice features, boolean health, Wishes wishes, Plan plan)
+            throws IOException {
+        String present = read(node);
+        List<String> own = features.bringing(HEALTH);
+        if (Boolean.FALSE.equals(wishes.health) && !own.isEmpty()) {
+            throw CommandFailure.wrongUse(
+                    "--no-health cannot act, because the server has " + String.join(", ", own));
+        }
+        boolean adds = health && own.isEmpty();
+        if (adds == present.replaceAll("(?s)<!--.*?-->", "").contains(HEALTH)) {
+            return;
+        }
+        if (!present.isEmpty() && isEdited(present)) {
+            if (wishes.health != null && own.isEmpty()) {
+                throw mustBeReplaced(node);
+            }
+        } else if (adds) {
+            plan.note(
+                    "mpHealth answers /health, and hides that path of an application at /; --no-health leaves it out");
+        }
     }
 
     private void removeEngine(FeatureChoice features, Plan plan) throws IOException {
@@ -204,8 +254,9 @@ final class LibertyInstaller implements Installer {
                 managed("feature")
                         .filter(
                                 feature ->
-                                        !features.without(text(feature), EngineFeatures.ENGINE)
-                                                .contains(text(feature)))
+                                        !features.without(
+                                                        config.text(feature), EngineFeatures.ENGINE)
+                                                .contains(config.text(feature)))
                         .map(LibertyConfig::fileOf)
                         .distinct()
                         .toList()) {
@@ -262,7 +313,8 @@ final class LibertyInstaller implements Installer {
                 .equals(server.resolve(place));
     }
 
-    private void declareNode(FeatureChoice features, Wishes wishes, Plan plan) throws IOException {
+    private void declareNode(List<String> added, boolean health, Wishes wishes, Plan plan)
+            throws IOException {
         refuse(
                 element ->
                         isNode(element)
@@ -279,9 +331,9 @@ final class LibertyInstaller implements Installer {
                                                                         "mpreg")),
                 "MPREG is installed by hand in other folders; remove");
         String lines =
-                features.added().stream()
+                added.stream()
                         .map(name -> "    <feature>" + name + "</feature>\n")
-                        .collect(Collectors.joining());
+                        .collect(Collectors.joining("", "", health ? "" : NO_HEALTH));
         String tuning = wishes.tune || read(node).contains(TUNING) ? TUNING : "";
         String text = NODE.formatted(lines, tuning);
         if (own().anyMatch(LibertyInstaller::isNode)) {
@@ -295,15 +347,13 @@ final class LibertyInstaller implements Installer {
                 node,
                 text,
                 "the node"
-                        + (lines.isEmpty()
-                                ? ""
-                                : ", and the features " + String.join(", ", features.added())),
+                        + (added.isEmpty() ? "" : ", and the features " + String.join(", ", added)),
                 plan);
     }
 
     private static String read(Path file) throws IOException {
         return Files.exists(file)
-                ? new String(Files.readAllBytes(file), UTF_8).replace("\r\n", "\n")
+                ? new String(Files.readAllBytes(file), UTF_8).replaceAll("\r\n?", "\n")
                 : "";
     }
 
@@ -317,7 +367,7 @@ final class LibertyInstaller implements Installer {
             throws IOException {
         String present = read(dropIn);
         if (present.isEmpty() || present.equals(text) || !isEdited(present)) {
-            plan.write(
+            plan.writeXml(
                     dropIn,
                     (text
                                     + "<!-- mpreg install upgrades this file while it is unchanged: "
@@ -330,11 +380,28 @@ final class LibertyInstaller implements Installer {
             plan.note(
                     dropIn
                             + " has your changes, and stays. To get this version's, delete it and repeat the command");
+            List<String> lacking =
+                    FEATURE.matcher(text)
+                            .results()
+                            .map(MatchResult::group)
+                            .filter(feature -> !present.contains(feature))
+                            .toList();
+            if (!lacking.isEmpty()) {
+                plan.warn(
+                        dropIn
+                                + " lacks "
+                                + String.join(", ", lacking)
+                                + ", which fit the server; check its features");
+            }
         } else {
-            throw CommandFailure.wrongUse(
-                    dropIn
-                            + " has your changes, and must be replaced; move them to another file, and delete it");
+            throw mustBeReplaced(dropIn);
         }
+    }
+
+    private static CommandFailure mustBeReplaced(Path dropIn) {
+        return CommandFailure.wrongUse(
+                dropIn
+                        + " has your changes, and must be replaced; move them to another file, and delete it");
     }
 
     private void refuse(Predicate<XmlElement> inTheWay, String remedy) {
@@ -358,6 +425,7 @@ final class LibertyInstaller implements Installer {
 
     @Override
     public void uninstall(Plan plan) throws IOException {
+        config.notes().forEach(plan::note);
         refuse(
                 element ->
                         isNode(element)

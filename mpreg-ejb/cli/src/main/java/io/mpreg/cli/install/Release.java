@@ -103,7 +103,7 @@ record Release(Path folder) {
     }
 
     String text(String name) throws IOException {
-        return new String(bytes(name), UTF_8).replace("\r\n", "\n");
+        return new String(bytes(name), UTF_8).replaceAll("\r\n?", "\n");
     }
 
     private static String built(String name) {
