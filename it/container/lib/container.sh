@@ -22,7 +22,7 @@ confine() {
   mapfile -t variables < <(image_variables && cat "$work/$1/env")
   # MaxRAM stands for the memory limit.
   confined=(setpriv --reuid "$user" --regid 0 --clear-groups --no-new-privs --bounding-set -all
-    env -i -C "$image_folder" HOME=/ "HOSTNAME=$1" "JAVA_TOOL_OPTIONS=-XX:MaxRAM=2g -XX:TieredStopAtLevel=1" "${variables[@]}")
+    env -i -C "$image_folder" HOME=/ "HOSTNAME=$1" "${variables[@]}" "JAVA_TOOL_OPTIONS=-XX:MaxRAM=2g -XX:TieredStopAtLevel=1")
 }
 
 # Continues in the new namespaces, and becomes the container's program.

@@ -38,7 +38,10 @@ build_base() {
       >"$path/usr/servers/defaultServer/configDropins/defaults/open-default-port.xml"
     ln -s opt/ol/wlp/usr/servers/defaultServer "$image/config"
     chown -R 1001:0 "$path" "$image/logs" && chmod -R g+rw "$path" "$image/logs"
-    image_env+=([PATH]=${image_env[PATH]}:/opt/ol/wlp/bin [LOG_DIR]=/logs [WLP_OUTPUT_DIR]=/opt/ol/wlp/output)
+    # The makers' JVM is OpenJ9, which nothing may use.
+    printf '#!/bin/sh\necho "This is the OpenJ9 of the base image." >&2\nexit 1\n' | install -D /dev/stdin "$image/opt/java/openjdk/bin/java"
+    image_env+=([JAVA_HOME]=/opt/java/openjdk [PATH]=/opt/java/openjdk/bin:/usr/bin:/opt/ol/wlp/bin)
+    image_env+=([LOG_DIR]=/logs [WLP_OUTPUT_DIR]=/opt/ol/wlp/output)
   else
     path=$image/opt/jboss/wildfly
     mkdir "$image/opt/jboss"
@@ -62,6 +65,8 @@ expanded() {
 
 copy_to_image() {
   local owner=0:0 source target
+  # This machine's JVM stands for that of the stage.
+  if [[ $1 == --from=java ]]; then ln -s "$java_home" "$image$3" && return; fi
   if [[ $1 == --chown=* ]]; then owner=${1#*=} && shift; fi
   target=${*: -1}
   if [[ $target != /* ]]; then target=$image_folder/$target; fi

@@ -48,8 +48,6 @@ encoded() {
 reload_key_store() { :; }
 
 become_server() {
-  # OpenJ9 would fill the volume with dumps that the next start deletes unread.
-  export OPENJ9_JAVA_OPTIONS="-Xdump:system:none -Xdump:heap:none ${OPENJ9_JAVA_OPTIONS:-}"
   export WLP_OUTPUT_DIR=$run/output JVM_ARGS="$jvm_options ${JVM_ARGS:-}"
   if [[ ! -w ${LOG_DIR:-} ]]; then export LOG_DIR=$run/logs; fi
   # By default the console lacks the level at which MPREG reports its start, its members and its stop.
