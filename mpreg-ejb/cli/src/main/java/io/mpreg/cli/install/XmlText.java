@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
+import org.w3c.dom.Node;
 
 /**
  * Edits of a user's XML file that keep every other byte: comments, layout, encoding and line ends.
@@ -63,7 +64,7 @@ final class XmlText {
     private final String text;
     private final String lineEnd;
     private final XmlElement root;
-    private final Map<Element, Place> places = new HashMap<>();
+    private final Map<Node, Place> places = new HashMap<>();
     private final List<Edit> edits = new ArrayList<>();
 
     XmlText(Path file) throws IOException {
@@ -132,7 +133,9 @@ final class XmlText {
                         String.join(lineEnd + indent(element), pieces)));
     }
 
-    /** Removes an element with its line. The comments in it stay. */
+    /**
+     * Removes an element with its line, but not its comments. An emptied parent becomes one tag.
+     */
     void remove(XmlElement element) {
         List<String> comments =
                 MARKUP.matcher(source(element))
@@ -140,10 +143,16 @@ final class XmlText {
                         .map(MatchResult::group)
                         .filter(markup -> markup.startsWith("<!--"))
                         .toList();
-        if (comments.isEmpty()) {
-            edits.add(new Edit(beforeSpace(place(element).start()), place(element).end(), ""));
-        } else {
+        Place place = place(element);
+        Place parent = Objects.requireNonNull(places.get(element.element().getParentNode()));
+        int start = beforeSpace(place.start());
+        if (!comments.isEmpty()) {
             replace(element, comments);
+        } else if (start == parent.startTag.end()
+                && place.end() == beforeSpace(parent.endTag.start())) {
+            edits.add(new Edit(start - ">".length(), parent.end(), "/>"));
+        } else {
+            edits.add(new Edit(start, place.end(), ""));
         }
     }
 

@@ -45,8 +45,7 @@ class WildFlyInstallTest extends Installations {
                         <file path="${env.KEYSTORE}"><![CDATA[<file>]]></file>
                     </subsystem>
                     <subsystem xmlns="urn:wildfly:health:1.0"/>
-                    <subsystem xmlns="urn:jboss:domain:resource-adapters:7.1">
-                    </subsystem>
+                    <subsystem xmlns="urn:jboss:domain:resource-adapters:7.1"/>
                     <subsystem xmlns="urn:jboss:domain:undertow:14.0">
                         <http-listener name="web" socket-binding="http"/>
                         <https-listener name="own" socket-binding="https" max-post-size="1"/>
