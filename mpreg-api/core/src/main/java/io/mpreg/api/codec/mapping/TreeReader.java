@@ -10,7 +10,6 @@ import java.lang.reflect.Type;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -295,11 +294,13 @@ public final class TreeReader {
         Object made = create(model, arguments);
         if (!model.setters().isEmpty()) {
             // In the order of the message, as JSON-B does: a setter may depend on an earlier one.
-            List<?> order = new ArrayList<>(object.keySet());
-            model.setters().stream()
-                    .filter(setter -> object.containsKey(setter.name()))
-                    .sorted(Comparator.comparingInt(setter -> order.indexOf(setter.name())))
-                    .forEachOrdered(setter -> setter.set(made, property(object, setter, type)));
+            for (Object name : object.keySet()) {
+                for (Property setter : model.setters()) {
+                    if (setter.name().equals(name)) {
+                        setter.set(made, property(object, setter, type));
+                    }
+                }
+            }
         }
         return made;
     }
