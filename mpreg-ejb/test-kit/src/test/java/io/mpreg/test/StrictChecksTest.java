@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.LogLines;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Sender;
+import io.mpreg.api.cache.CacheKey;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.codec.MpregCodec;
+import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.lock.MpregLocked;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregQueue;
@@ -16,18 +21,23 @@ import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.selector.MpregSelector;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.MpregTopic;
+import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.test.CaseDispatchTest.Cancelled;
 import io.mpreg.test.CaseDispatchTest.Event;
 import io.mpreg.test.CaseDispatchTest.Placed;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.transaction.UserTransaction;
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -146,6 +156,78 @@ Hyphen      | write "event-type" in double quotes
         }
 
         assertThatThrownBy(() -> start("0.5", type).close()).hasMessageContainingAll(bean, text);
+    }
+
+    static class TwoCases {
+        @MpregConsumer(queue = "events")
+        public void placed(Placed event) {}
+
+        @MpregConsumer(queue = "events")
+        public void cancelled(Cancelled event) {}
+    }
+
+    @MpregCodec
+    static class OwnCodec implements ValueCodec {
+        @Override
+        public Payload encode(@Nullable Object value) {
+            return Codecs.plain().encode(value);
+        }
+
+        @Override
+        @SuppressWarnings("TypeParameterUnusedInFormals") // as in the interface
+        public <T> @Nullable T decode(Payload payload, Type type) {
+            return Codecs.plain().decode(payload, type);
+        }
+    }
+
+    @Test
+    void casesThatTheCodecMayNotTellApartGetAWarning() {
+        try (LogLines log = new LogLines("io.mpreg")) {
+            start("0.2", TwoCases.class).close();
+            start("0.4", TwoCases.class, OwnCodec.class).close();
+            start("0.5", TwoCases.class, OwnCodec.class).close();
+
+            assertThat(log.with("each message may reach any of them")).hasSize(2);
+            assertThat(log.with("take a sealed type that your codec reads")).hasSize(1);
+        }
+    }
+
+    @Test
+    void theNodeWarnsOfASelectorThatCodeHasGiven() {
+        try (LogLines log = new LogLines("io.mpreg");
+                TestNode node = start("0.5")) {
+            Consumer<String> subscribe =
+                    text ->
+                            node.client()
+                                    .topics()
+                                    .subscribe(
+                                            SubscriptionSpec.of("a").selector(text),
+                                            String.class,
+                                            any -> {});
+            subscribe.accept("retry-count > 3");
+            subscribe.accept("size + 1 = '2'");
+
+            assertThat(log.with("write \"retry-count\" for the header")).hasSize(1);
+            assertThat(log.with("compares a number with a string")).isNotEmpty();
+            assertThatThrownBy(() -> subscribe.accept("event-type IN ('paid')"))
+                    .hasMessageContaining("put one with a hyphen in double quotes");
+        }
+    }
+
+    public record Page(List<String> lines, int total) implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return lines.iterator();
+        }
+    }
+
+    @Test
+    void anIterableKeepsItsMembersAsAnArgumentAndAsAKey() {
+        Page page = new Page(List.of("a"), 7);
+        try (TestNode node = start("0.4")) {
+            assertThat(node.client().rpc().call("mpreg.echo", page).as(Page.class)).isEqualTo(page);
+        }
+        assertThat(CacheKey.of(page)).isNotEqualTo(CacheKey.of(new Page(List.of("a"), 8)));
     }
 
     static class Sound {
