@@ -56,6 +56,7 @@
     <!-- Servers -->
     <liberty.version>26.0.0.3</liberty.version>
     <wildfly.version>39.0.1.Final</wildfly.version>
+    <wildfly.distribution>wildfly</wildfly.distribution>
     <!-- Below liberty-config -->
     <servers.folder>target</servers.folder>
 
@@ -941,6 +942,15 @@
       </activation>
       <properties>
         <servers.folder>target/other/${liberty.version}-${wildfly.version}</servers.folder>
+      </properties>
+    </profile>
+    <!-- For it/wildfly: WildFly Preview, which has Jakarta EE 11. -->
+    <profile>
+      <id>preview</id>
+      <properties>
+        <wildfly.distribution>wildfly-preview</wildfly.distribution>
+        <wildfly.version>38.0.1.Final</wildfly.version>
+        <servers.folder>target/other/preview-${wildfly.version}</servers.folder>
       </properties>
     </profile>
   </profiles>

@@ -57,7 +57,7 @@
               <artifactItems>
                 <artifactItem>
                   <groupId>org.wildfly</groupId>
-                  <artifactId>wildfly-dist</artifactId>
+                  <artifactId>${wildfly.distribution}-dist</artifactId>
                   <version>${wildfly.version}</version>
                   <type>zip</type>
                   <outputDirectory>${project.basedir}/${servers.folder}</outputDirectory>
@@ -81,7 +81,7 @@
             <configuration>
               <skip>${servers.skip-wildfly}</skip>
               <target>
-                <property name="wildfly" location="${project.basedir}/${servers.folder}/wildfly-${wildfly.version}"/>
+                <property name="wildfly" location="${project.basedir}/${servers.folder}/${wildfly.distribution}-${wildfly.version}"/>
                 <property name="script" location="src/main/wildfly/mpreg.cli"/>
                 <property name="made" location="${wildfly}/standalone/configuration/standalone-mpreg.xml"/>
                 <property name="log" location="${servers.folder}/jboss-cli.out"/>

@@ -91,9 +91,9 @@
                 <property name="base" location="${project.build.directory}/base"/>
                 <property name="module" location="${project.build.directory}/modules/mpreg/api/main"/>
                 <property name="drivers" location="${project.build.directory}/modules/drivers/main"/>
-                <property name="home" location="${servers}/wildfly-${wildfly.version}"/>
+                <property name="home" location="${servers}/${wildfly.distribution}-${wildfly.version}"/>
                 <property name="secured" location="../../liberty-config/src/main/wildfly/secured.cli"/>
-                <property name="configured" location="${project.build.directory}/standalone-${wildfly.version}.xml"/>
+                <property name="configured" location="${project.build.directory}/${wildfly.distribution}-${wildfly.version}.xml"/>
                 <delete dir="${base}"/>
                 <copy todir="${base}">
                   <fileset dir="${home}/standalone"/>
@@ -160,7 +160,7 @@
           <systemPropertyVariables>
             <arquillian.launch>wildfly</arquillian.launch>
             <server.options>-Xms512m ${short-lived.argLine} ${coverage.agent}</server.options>
-            <wildfly.home>${servers}/wildfly-${wildfly.version}</wildfly.home>
+            <wildfly.home>${servers}/${wildfly.distribution}-${wildfly.version}</wildfly.home>
             <wildfly.base>${project.build.directory}/base</wildfly.base>
             <wildfly.modules>${project.build.directory}/modules</wildfly.modules>
             <wildfly.offset>13310</wildfly.offset>
