@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +35,11 @@ public class LockedRowsIT extends NodeFixture {
     @Deployment(name = "south", order = 3, testable = false)
     public static WebArchive south() {
         return Deployments.depot("south", DATABASE).addClass(CachingDepot.class);
+    }
+
+    @BeforeEach
+    void insertParcel() {
+        DATABASE.execute("INSERT INTO parcels VALUES ('" + id + "', 0)");
     }
 
     @Test

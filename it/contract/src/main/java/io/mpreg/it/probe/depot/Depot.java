@@ -16,10 +16,6 @@ public class Depot {
     @MpregLocked("parcel.{id}")
     public void count(String id) {
         Parcel parcel = entities.find(Parcel.class, id, LockModeType.PESSIMISTIC_WRITE);
-        if (parcel == null) {
-            parcel = new Parcel(id);
-            entities.persist(parcel);
-        }
         parcel.scanned();
     }
 }

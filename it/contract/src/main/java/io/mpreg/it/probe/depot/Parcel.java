@@ -14,10 +14,6 @@ public class Parcel {
 
     protected Parcel() {}
 
-    Parcel(String id) {
-        this.id = id;
-    }
-
     public void scanned() {
         scans++;
     }
