@@ -8,6 +8,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Sender;
 import io.mpreg.api.cache.CacheKey;
+import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.codec.MpregCodec;
 import io.mpreg.api.codec.ValueCodec;
@@ -31,9 +32,13 @@ import jakarta.transaction.UserTransaction;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.stream.Stream;
@@ -75,6 +80,26 @@ public class StrictChecksTest {
 
         @MpregConsumer(queue = "money")
         public void refund(Refund refund) {}
+    }
+
+    public record Parcel(String order, String van) {}
+
+    static class OtherFields {
+        @Inject
+        @MpregQueue("money")
+        Sender<Parcel> parcels;
+
+        @MpregConsumer(queue = "money")
+        public void charge(Charge charge) {}
+    }
+
+    static class NoCase {
+        @Inject
+        @MpregQueue("events")
+        Sender<Charge> charges;
+
+        @MpregConsumer(queue = "events")
+        public void any(Event event) {}
     }
 
     static class OneGroup {
@@ -140,6 +165,8 @@ public class StrictChecksTest {
 """
 TwoTypes    | make the types cases of one sealed interface
 TwoSenders  | would read as the type of another sender
+OtherFields | $Parcel, whose fields are not those
+NoCase      | $Charge, whose fields are not those
 OneGroup    | give each its own group or name
 OtherCase   | $Placed, which no method of queue 'events' takes
 MissingCase | $Shipped, which no method of queue 'events' takes
@@ -377,6 +404,58 @@ Hyphen      | write "event-type" in double quotes
             node.advance(LONG);
 
             assertThat(node.client().queues().browse("brief", 9)).hasSize(1);
+        }
+    }
+
+    @Test
+    void aSendThatWouldCreateItsQueueIsCheckedWithTheDefaults() {
+        try (TestNode node =
+                TestNode.start(
+                        Map.of("mpreg.client.compatibility", "0.5", "mpreg.queue.ttl", "3s"))) {
+            assertThatThrownBy(
+                            () ->
+                                    node.client()
+                                            .queues()
+                                            .send("new", QueueMessage.of(1).delay(LONG)))
+                    .hasMessageContaining("ends first");
+        }
+    }
+
+    public record Cities(Set<String> names) {}
+
+    @Singleton
+    public static class Atlas {
+        final AtomicInteger runs = new AtomicInteger();
+
+        @MpregCached(region = "cities", key = "{anyCase}")
+        public Cities cities(boolean anyCase) {
+            runs.incrementAndGet();
+            Set<String> names =
+                    new TreeSet<>(
+                            anyCase
+                                    ? String.CASE_INSENSITIVE_ORDER
+                                    : Comparator.<String>reverseOrder());
+            names.addAll(List.of("Bonn", "Ulm", "Kiel"));
+            return new Cities(names);
+        }
+
+        public int runs() {
+            return runs.get();
+        }
+    }
+
+    @Test
+    void aResultWhoseComparatorDecidesEqualityIsNotCached() {
+        try (LogLines log = new LogLines("io.mpreg");
+                TestNode node = start("0.5", Atlas.class)) {
+            Atlas atlas = node.bean(Atlas.class);
+            for (int i = 0; i < 2; i++) {
+                assertThat(atlas.cities(true).names().contains("BONN")).isTrue();
+                assertThat(atlas.cities(false).names()).containsExactly("Ulm", "Kiel", "Bonn");
+            }
+
+            assertThat(atlas.runs()).isEqualTo(3);
+            assertThat(log.with("names: its comparator is lost")).hasSize(1);
         }
     }
 

@@ -9,6 +9,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
@@ -167,10 +168,18 @@ final class ClientSends {
             NeverDue.check(
                     queue,
                     message,
-                    placement.settings(queue),
+                    placement.settings(queue).or(() -> settingsIfCreated(queue, message)),
                     Instant.ofEpochMilli(shared.millis()),
                     context.codec().edition());
         }
+    }
+
+    private Optional<QueueSettings> settingsIfCreated(String queue, QueueMessage message) {
+        return placement.knowsAll()
+                        && !TemporaryQueue.isTemporary(queue)
+                        && destination(queue, message).equals(queue)
+                ? Optional.of(served.settings(served.implicit(queue), null))
+                : Optional.empty();
     }
 
     private QueueSend checked(QueueMessage message) {

@@ -51,7 +51,7 @@ final class ResultForms {
         if (change.isPresent() && warned.add(cached.place())) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "{0}: @MpregCached on {1}: a hit {2} differ from the method''s result ({3}){4}; return a record with exact types",
+                    "{0}: @MpregCached on {1}: a hit {2} differ from the method''s result ({3}){4}; return records with exact types, and sets and maps without a comparator",
                     ErrorCode.CONVERSION.id(),
                     cached.place(),
                     strict ? "would" : "will",

@@ -80,7 +80,7 @@ final class QueueEnds {
         return errors;
     }
 
-    /** Returns a mistake for each sender whose values find no method, or that of another sender. */
+    /** Returns a mistake for each sender whose values find no method, or one of another type. */
     List<String> strays(Cases cases) {
         List<String> mistakes = new ArrayList<>();
         for (Competitors.Group group : receivers.groups()) {
@@ -95,6 +95,10 @@ final class QueueEnds {
                 } else if (isTakenForAnother(sender, all, group)) {
                     mistakes.add(
                             "%s%s, which %s would read as the type of another sender; make both types cases of one sealed interface, or give each its own queue"
+                                    .formatted(start, sender.type.getTypeName(), group.places()));
+                } else if (isMisread(sender, group, cases)) {
+                    mistakes.add(
+                            "%s%s, whose fields are not those that %s takes; give both one type, or another queue"
                                     .formatted(start, sender.type.getTypeName(), group.places()));
                 }
             }
@@ -125,6 +129,37 @@ final class QueueEnds {
                 && !takes(taken, sent)
                 && !takes(sent, GenericTypes.raw(taken))
                 && all.stream().anyMatch(other -> other.type.equals(taken));
+    }
+
+    /* A view of some fields is no mistake, nor is a later version with more. */
+    private static boolean isMisread(Sender sender, Competitors.Group group, Cases cases) {
+        MappingRules rules = cases.rules().orElse(null);
+        Type taken = cases.common(group.types()).orElse(group.types().get(0));
+        Class<?> raw = GenericTypes.raw(sender.type);
+        if (rules == null
+                || takes(taken, raw)
+                || takes(raw, GenericTypes.raw(taken))
+                || shape(sender.type, true, rules) != Shape.OBJECT
+                || shape(taken, false, rules) != Shape.OBJECT
+                || !mayFit(sender.type, taken, rules)) {
+            return false;
+        }
+        ClassModel sent = rules.model(raw);
+        ClassModel read = rules.model(GenericTypes.raw(taken));
+        Set<String> written = fields(sent, ClassModel::written, rules);
+        if (read.subtypes().cases().isEmpty()) {
+            Set<String> known = fields(read, ClassModel::read, rules);
+            return !written.containsAll(known) && !known.containsAll(written);
+        }
+        // Without a discriminator, exactly one case must have all its fields.
+        return !written.isEmpty()
+                && sent.subtypes().tags().isEmpty()
+                && sent.subtypes().cases().isEmpty()
+                && cases.of(read.type()).stream()
+                                .map(one -> fields(rules.model(one), ClassModel::read, rules))
+                                .filter(known -> known.containsAll(written))
+                                .count()
+                        != 1;
     }
 
     private static boolean isGeneral(Class<?> type) {

@@ -3,12 +3,14 @@ package io.mpreg.api.codec.mapping;
 import io.mpreg.wire.json.JsonException;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,7 @@ public final class Differences {
                                 throw new JsonException(loss);
                             });
         }
+        checkComparator(written, read);
         if (written instanceof Collection<?> items && read instanceof Collection<?> copies) {
             compareItems(items, copies);
         } else if (written instanceof Map<?, ?> map && read instanceof Map<?, ?> copy) {
@@ -70,6 +73,27 @@ public final class Differences {
         } else if (model.kind() == TypeKind.OBJECT && rules.converter(model.type(), true) == null) {
             compareProperties(written, read, model);
         }
+    }
+
+    /* A comparator also decides which keys are equal. Only the natural orders agree with a copy. */
+    private static void checkComparator(Object written, Object read) {
+        Comparator<?> order = comparator(written);
+        boolean sorted = read instanceof SortedSet || read instanceof SortedMap;
+        if (order != null
+                && !order.equals(comparator(read))
+                && !order.equals(Comparator.naturalOrder())
+                && (sorted || !order.equals(Comparator.reverseOrder()))) {
+            throw new JsonException("its comparator is lost");
+        }
+    }
+
+    /**
+     * Returns the comparator of a sorted set or map; null for the natural order and other values.
+     */
+    static @Nullable Comparator<?> comparator(Object value) {
+        return value instanceof SortedSet<?> set
+                ? set.comparator()
+                : value instanceof SortedMap<?, ?> map ? map.comparator() : null;
     }
 
     /* An absent Optional is read as an empty one. */

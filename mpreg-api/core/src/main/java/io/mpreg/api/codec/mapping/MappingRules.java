@@ -140,10 +140,7 @@ public abstract class MappingRules {
         if (read == Object.class || read == model.type()) {
             ContainerMembers.loss(model).ifPresent(loss -> warn(SENT, loss));
         }
-        Comparator<?> order =
-                container instanceof SortedSet<?> set
-                        ? set.comparator()
-                        : container instanceof SortedMap<?, ?> map ? map.comparator() : null;
+        Comparator<?> order = Differences.comparator(container);
         boolean sorted =
                 SortedSet.class.isAssignableFrom(read) || SortedMap.class.isAssignableFrom(read);
         if (order != null
