@@ -1,8 +1,8 @@
 package io.mpreg.cli.install;
 
+import io.mpreg.cli.jms.archive.Descriptor;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Row;
-import io.mpreg.cli.jms.archive.Descriptor;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
