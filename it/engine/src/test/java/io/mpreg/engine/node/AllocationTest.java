@@ -22,6 +22,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AllocationTest {
 
     private static final int BURST = 100;
-    private static final int BURSTS = 20;
+    private static final int BURSTS = 40;
     private static final Payload PAYLOAD = Payload.json("{\"text\":\"" + "x".repeat(116) + "\"}");
 
     private final SimulatedNodes nodes = new SimulatedNodes(1, Path.of("unused")).inMemory();
@@ -53,14 +54,15 @@ class AllocationTest {
         nodes.close();
     }
 
-    /** Runs bursts of an operation, which must raise {@link #done}, and checks the second half. */
+    /**
+     * Runs bursts of an operation, which must raise {@link #done}, and checks the median. The JVM
+     * allocates on this thread too, when it loads a class or links a method in one of the bursts.
+     */
     private void check(String way, long budget, Runnable operation) {
         ThreadMXBean meter = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long before = 0;
-        for (int burst = 0; burst < 2 * BURSTS; burst++) {
-            if (burst == BURSTS) {
-                before = meter.getCurrentThreadAllocatedBytes();
-            }
+        long[] bytes = new long[BURSTS];
+        for (int burst = 0; burst < BURSTS; burst++) {
+            long before = meter.getCurrentThreadAllocatedBytes();
             done = 0;
             for (int i = 0; i < BURST; i++) {
                 operation.run();
@@ -68,10 +70,11 @@ class AllocationTest {
             for (int millis = 0; millis < 1000 && done < BURST; millis++) {
                 nodes.advance(Duration.ofMillis(1));
             }
+            bytes[burst] = (meter.getCurrentThreadAllocatedBytes() - before) / BURST;
             assertThat(done).isEqualTo(BURST);
         }
-        long bytes = (meter.getCurrentThreadAllocatedBytes() - before) / (BURSTS * BURST);
-        assertThat(bytes).as("the bytes of %s", way).isLessThanOrEqualTo(budget);
+        Arrays.sort(bytes);
+        assertThat(bytes[BURSTS / 2]).as("the bytes of %s", way).isLessThanOrEqualTo(budget);
     }
 
     @ParameterizedTest
