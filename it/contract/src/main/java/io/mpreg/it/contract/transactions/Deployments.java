@@ -23,7 +23,7 @@ final class Deployments {
     static final String OUTBOX = "mpreg.client.outbox=" + DATA_SOURCE;
 
     private static final String STEPS = "mpreg.client.durable-transactions=true";
-    private static final String CONFIGURATION = "META-INF/microprofile-config.properties";
+    static final String CONFIGURATION = "META-INF/microprofile-config.properties";
     private static final String PERSISTENCE = "META-INF/persistence.xml";
     private static final String UNIT =
             """

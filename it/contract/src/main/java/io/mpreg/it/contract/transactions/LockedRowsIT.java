@@ -3,11 +3,13 @@ package io.mpreg.it.contract.transactions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.it.probe.depot.CachingDepot;
+import io.mpreg.it.probe.depot.CachingServlet;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +36,11 @@ public class LockedRowsIT extends NodeFixture {
 
     @Deployment(name = "south", order = 3, testable = false)
     public static WebArchive south() {
-        return Deployments.depot("south", DATABASE).addClass(CachingDepot.class);
+        return Deployments.depot("south", DATABASE)
+                .addClasses(CachingDepot.class, CachingServlet.class)
+                .addAsResource(
+                        new StringAsset(Deployments.JOIN + "\n" + Deployments.OUTBOX),
+                        Deployments.CONFIGURATION);
     }
 
     @BeforeEach
@@ -74,6 +80,30 @@ public class LockedRowsIT extends NodeFixture {
 
     private void assertScans(int scans) {
         assertThat(DATABASE.count("parcels WHERE id = '" + id + "' AND scans = " + scans)).isOne();
+    }
+
+    @Test
+    void aPlainReadGetsAWarningInItsCallersTransaction() throws IOException {
+        Probe south = DEPOTS.get(1);
+        // The relay learns the isolation level with its first connection.
+        eventually(
+                () ->
+                        assertThat(
+                                        DATABASE.count(
+                                                "information_schema.tables WHERE table_name = 'MPREG_INBOX'"))
+                                .isOne());
+        south.get("own?id=" + id);
+        south.get("twice?id=" + id);
+        assertThat(snapshotWarnings()).isEmpty();
+
+        south.get("joined?id=" + id);
+        south.get("joined?id=" + id);
+
+        assertThat(snapshotWarnings()).singleElement().asString().contains("CachingDepot.count");
+    }
+
+    private List<String> snapshotWarnings() throws IOException {
+        return serverLog().filter(line -> line.contains("within a transaction at")).toList();
     }
 
     @Test

@@ -8,7 +8,6 @@ import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -47,7 +46,7 @@ final class EntityCaches {
             ClassLoader loader =
                     Objects.requireNonNullElse(bean.getClassLoader(), Application.contextLoader());
             List<String> units = known.computeIfAbsent(loader, EntityCaches::cachingUnits);
-            if (!units.isEmpty() && !locksRows(bean)) {
+            if (!units.isEmpty() && !LockingReads.byJpa(bean)) {
                 units.forEach(
                         unit ->
                                 byUnit.computeIfAbsent(unit, none -> new TreeSet<>())
@@ -60,18 +59,6 @@ final class EntityCaches {
                                 "@MpregLocked on %s does not protect the entities of persistence unit '%s': they may come from this server's shared cache, so an update of another server is lost. Read them with LockModeType.PESSIMISTIC_WRITE, or set <shared-cache-mode>NONE</shared-cache-mode> (docs/how-to/locks.md)"
                                         .formatted(String.join(", ", one.getValue()), one.getKey()))
                 .toList();
-    }
-
-    /* Its author knows of the cache. A class file names each constant that its code uses. */
-    private static boolean locksRows(Class<?> bean) {
-        try (InputStream file =
-                bean.getResourceAsStream("/" + bean.getName().replace('.', '/') + ".class")) {
-            return file != null
-                    && new String(file.readAllBytes(), StandardCharsets.ISO_8859_1)
-                            .contains("PESSIMISTIC_");
-        } catch (IOException unknown) {
-            return false;
-        }
     }
 
     private static List<String> cachingUnits(ClassLoader loader) {

@@ -48,6 +48,7 @@ public final class LockedCalls {
     private final AnnotationRewriter annotations;
     private final Map<Method, LockedMethod> methods = new ConcurrentHashMap<>();
     private final DefinitionErrors problems = new DefinitionErrors();
+    private final OldSnapshots snapshots;
 
     /** The locks of running calls, by thread and name. */
     private final Map<List<Object>, Grant> running = new ConcurrentHashMap<>();
@@ -61,6 +62,7 @@ public final class LockedCalls {
         this.node = node;
         this.locks = locks;
         this.transactions = transactions;
+        this.snapshots = new OldSnapshots(transactions);
     }
 
     /** Collects and validates the methods of a bean. */
@@ -129,7 +131,7 @@ public final class LockedCalls {
                 Optional.ofNullable(running.get(ofThread))
                         .or(() -> transactions.guard(ofTransaction).map(Grant.class::cast))
                         .filter(Grant::share)
-                        .orElseGet(() -> new Grant(hold(spec, member)));
+                        .orElseGet(() -> new Grant(hold(spec, method, member)));
         boolean outermost = running.putIfAbsent(ofThread, grant) == null;
         try {
             grant.check();
@@ -148,7 +150,11 @@ public final class LockedCalls {
         }
     }
 
-    private FencedLock hold(LockSpec spec, Method method) {
+    private FencedLock hold(LockSpec spec, LockedMethod locked, Method method) {
+        // On another thread, the transaction is the method's own.
+        if (!locked.leavesThread()) {
+            snapshots.check(method);
+        }
         try {
             return BusyLocks.hold(locks, spec, method);
         } catch (MpregTimeoutException | MpregUnavailableException e) {

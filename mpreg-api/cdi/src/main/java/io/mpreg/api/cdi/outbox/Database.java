@@ -95,6 +95,14 @@ final class Database {
         return dialect;
     }
 
+    /**
+     * Returns whether a transaction can update a row from an old snapshot without an error, as far
+     * as the first connection has shown.
+     */
+    boolean overwritesFromSnapshots() {
+        return dialect == Dialect.MYSQL && isolation == Connection.TRANSACTION_REPEATABLE_READ;
+    }
+
     /** Runs work in the caller's JTA transaction. */
     <T> T joined(Work<T> work) {
         try (Connection connection = connect()) {

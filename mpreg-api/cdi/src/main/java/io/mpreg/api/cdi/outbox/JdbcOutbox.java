@@ -114,6 +114,11 @@ public final class JdbcOutbox {
         return database.known();
     }
 
+    /** Returns whether the database is known to be MySQL or MariaDB at REPEATABLE READ. */
+    public boolean overwritesFromSnapshots() {
+        return database.overwritesFromSnapshots();
+    }
+
     public StepRows steps() {
         return steps;
     }

@@ -193,6 +193,15 @@ public final class ApplicationTransactions {
         return service != null && service.inTransaction();
     }
 
+    /**
+     * Returns whether this thread's transaction may read old rows from the outbox's database, and
+     * then overwrite newer ones.
+     */
+    public boolean mayOverwriteFromSnapshot() {
+        return outbox().filter(JdbcOutbox::overwritesFromSnapshots).isPresent()
+                && isInTransaction();
+    }
+
     /** Makes a {@link CleanCall} of a receiver. */
     public @Nullable Object callClean(Callable<?> receiver) throws Exception {
         Jta service = jta;
