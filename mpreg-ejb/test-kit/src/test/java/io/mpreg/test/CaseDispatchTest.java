@@ -9,6 +9,7 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregQueue;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
 import io.mpreg.api.topic.Publication;
@@ -248,6 +249,11 @@ public class CaseDispatchTest {
         public void shared(Cancelled event) {
             seen.add(event);
         }
+
+        @MpregFunction(value = "refund", topics = "events")
+        public void function(Cancelled event) {
+            seen.add(event);
+        }
     }
 
     @Test
@@ -263,7 +269,8 @@ public class CaseDispatchTest {
             }
             node.advance(Duration.ofMinutes(1));
 
-            assertThat(node.bean(Listeners.class).seen).hasSize(4).containsOnly(new Cancelled(2));
+            assertThat(node.bean(Listeners.class).seen).hasSize(5).containsOnly(new Cancelled(2));
+            assertThat(node.client().queues().browse("mpreg.durable.function.refund", 9)).isEmpty();
         }
     }
 }

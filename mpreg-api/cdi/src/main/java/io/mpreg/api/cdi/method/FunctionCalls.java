@@ -27,6 +27,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.client.FailureRule;
 import io.mpreg.client.Receiver;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.rpc.CallScope;
@@ -175,7 +176,15 @@ final class FunctionCalls {
 
     /** Calls the method, and waits for a future that it returns unless that is a stage. */
     private @Nullable Object call(RpcContext context) throws Exception {
-        @Nullable Object[] values = arguments.bind(context);
+        @Nullable Object[] values;
+        try {
+            values = arguments.bind(context);
+        } catch (MpregException e) {
+            if (passesOver(context, e)) {
+                return null;
+            }
+            throw e;
+        }
         try {
             Object result = invoker.call(values);
             return result instanceof Future<?> future && !(result instanceof CompletionStage)
@@ -185,6 +194,17 @@ final class FunctionCalls {
             throwIfRefusal(e);
             throw e;
         }
+    }
+
+    /* As for a shared subscriber, another case of the type would wait in the function's queue. */
+    private boolean passesOver(RpcContext context, MpregException unreadable) {
+        return edition.has(EditionOption.STRICT_CHECKS)
+                && TriggeredCalls.isId(context.requestId(), name)
+                && RootCause.chain(unreadable).stream()
+                        .anyMatch(
+                                one ->
+                                        one instanceof MpregException typed
+                                                && UnreadablePayload.isOtherCase(typed));
     }
 
     private void throwIfRefusal(Throwable failure) {
