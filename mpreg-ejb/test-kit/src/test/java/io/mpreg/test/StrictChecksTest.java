@@ -9,15 +9,19 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Sender;
 import io.mpreg.api.cache.CacheKey;
 import io.mpreg.api.cache.MpregCached;
+import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.codec.MpregCodec;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.lock.MpregLocked;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregQueue;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.selector.MpregSelector;
 import io.mpreg.api.topic.MpregSubscribe;
@@ -26,6 +30,7 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.test.CaseDispatchTest.Cancelled;
 import io.mpreg.test.CaseDispatchTest.Event;
 import io.mpreg.test.CaseDispatchTest.Placed;
+import io.mpreg.wire.rpc.CallWriter;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.transaction.UserTransaction;
@@ -248,13 +253,47 @@ Hyphen      | write "event-type" in double quotes
         }
     }
 
-    @Test
-    void anIterableKeepsItsMembersAsAnArgumentAndAsAKey() {
-        Page page = new Page(List.of("a"), 7);
-        try (TestNode node = start("0.4")) {
-            assertThat(node.client().rpc().call("mpreg.echo", page).as(Page.class)).isEqualTo(page);
+    public static class Tags implements Iterable<String> {
+        public final List<String> names = List.of("a");
+        public String owner = "desk";
+
+        @Override
+        public Iterator<String> iterator() {
+            return names.iterator();
         }
-        assertThat(CacheKey.of(page)).isNotEqualTo(CacheKey.of(new Page(List.of("a"), 8)));
+    }
+
+    @Test
+    void thePlainCodecKeepsTheMembersOfAnIterableOrWarns() {
+        ApplicationCodec plain = new ApplicationCodec.Unbound(Codecs.plain());
+        try (LogLines log = new LogLines("io.mpreg")) {
+            assertThat(Codecs.inEdition(plain, Edition.of("0.4")).encode(new Tags()).text())
+                    .isEqualTo("[\"a\"]");
+            assertThat(log.with("$Tags is written as its items, without owner")).hasSize(1);
+        }
+
+        assertThat(
+                        Codecs.inEdition(plain, Edition.of("0.5"))
+                                .encode(new Page(List.of("a"), 7))
+                                .text())
+                .isEqualTo("{\"lines\":[\"a\"],\"total\":7}");
+    }
+
+    @Test
+    void aCallOverAConnectionWarnsOfTheMembersThatItLeavesOut() {
+        try (LogLines log = new LogLines("io.mpreg")) {
+            new CallWriter(Codecs.plain())
+                    .of(RpcRequest.of(Command.of("one", "f", new Page(List.of("a"), 7))));
+
+            assertThat(log.with("$Page is written as its items, without total")).hasSize(1);
+        }
+    }
+
+    @Test
+    void onlyARecordHasItsMembersInAKey() {
+        assertThat(CacheKey.of(new Page(List.of("a"), 7)))
+                .isNotEqualTo(CacheKey.of(new Page(List.of("a"), 8)));
+        assertThat(CacheKey.of(new Tags())).isEqualTo(CacheKey.of(List.of("a")));
     }
 
     static class Sound {

@@ -14,13 +14,18 @@ import org.jspecify.annotations.Nullable;
 /** A codec that carries an edition. It writes the JSON of that edition, and reads that of all. */
 final class CompatibleCodec implements ApplicationCodec {
     private final ApplicationCodec current;
+    private final ValueCodec inner;
     private final ValueCodec writer;
     private final Edition edition;
 
     CompatibleCodec(ApplicationCodec current, Edition edition) {
         this.edition = edition;
         this.current = current;
-        ValueCodec inner = current instanceof Unbound unbound ? unbound.codec() : current;
+        ValueCodec given = current instanceof Unbound unbound ? unbound.codec() : current;
+        this.inner =
+                PlainCodec.INSTANCE.equals(given) && edition.has(EditionOption.STRICT_CHECKS)
+                        ? PlainCodec.STRICT
+                        : given;
         this.writer =
                 !edition.has(EditionOption.TYPED_PAYLOADS) && inner instanceof JsonCodec json
                         ? new JsonCodec() {
@@ -54,7 +59,7 @@ final class CompatibleCodec implements ApplicationCodec {
 
     @Override
     public Optional<List<WrittenField>> fields(Class<?> type) {
-        return current.fields(type).map(all -> all.stream().map(this::inEdition).toList());
+        return inner.fields(type).map(all -> all.stream().map(this::inEdition).toList());
     }
 
     private WrittenField inEdition(WrittenField field) {

@@ -20,6 +20,16 @@ final class PlainCodec extends JsonCodec {
     static final PlainCodec INSTANCE = new PlainCodec(new PlainRules());
     static final PlainCodec KEYS = new PlainCodec(new KeyRules());
 
+    /** The codec of an edition in which an {@code Iterable} keeps its further members. */
+    static final PlainCodec STRICT =
+            new PlainCodec(
+                    new PlainRules() {
+                        @Override
+                        protected boolean keepsMembers(Class<?> iterable) {
+                            return true;
+                        }
+                    });
+
     private static final MappingRules UNTAGGED =
             new PlainRules() {
                 @Override

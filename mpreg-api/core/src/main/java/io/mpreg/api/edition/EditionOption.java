@@ -111,8 +111,8 @@ public enum EditionOption {
     /**
      * Mistakes that misdirect or lose messages are refused: receivers whose types cannot be told
      * apart, a case without a method, a name with a missing part, a selector or a delay that can
-     * never take effect. A result that a cache hit would change is not cached. If false, each of
-     * these is a warning.
+     * never take effect. A result that a cache hit would change is not cached, and an {@code
+     * Iterable} keeps its further members. If false, each of these is a warning.
      */
     STRICT_CHECKS(false, false, false, true),
 

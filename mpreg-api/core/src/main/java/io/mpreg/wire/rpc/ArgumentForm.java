@@ -5,7 +5,9 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.codec.mapping.ContainerMembers;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.spi.Advice;
 import io.mpreg.api.spi.Literal;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.json.Json;
@@ -160,17 +162,28 @@ final class ArgumentForm {
         return Payloads.toFrame(codec.encode(value));
     }
 
-    /* A path iterates over paths without end. A value with further members is left to the codec. */
-    private static boolean isList(Object value) {
-        return value instanceof Iterable
-                && !(value instanceof Path)
-                && ContainerMembers.of(value.getClass()).isEmpty();
+    /* A path iterates over paths without end. */
+    private boolean isList(Object value) {
+        return value instanceof Iterable && !(value instanceof Path) && goesAsItems(value);
     }
 
-    private static boolean isObject(@Nullable Object value) {
+    private boolean isObject(@Nullable Object value) {
         return value instanceof Map<?, ?> map
-                && ContainerMembers.of(map.getClass()).isEmpty()
-                && map.keySet().stream().allMatch(String.class::isInstance);
+                && map.keySet().stream().allMatch(String.class::isInstance)
+                && goesAsItems(map);
+    }
+
+    /* With strict checks, a container that has further members is left to the codec. */
+    private boolean goesAsItems(Object container) {
+        Class<?> type = container.getClass();
+        if (ContainerMembers.of(type).isEmpty()) {
+            return true;
+        }
+        if (codec.edition().has(EditionOption.STRICT_CHECKS)) {
+            return false;
+        }
+        ContainerMembers.lossAsItems(type).ifPresent(loss -> Advice.warn("in a call, " + loss));
+        return true;
     }
 
     private List<@Nullable Object> list(Iterable<?> items, int depth) {

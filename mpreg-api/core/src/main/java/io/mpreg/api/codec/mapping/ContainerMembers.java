@@ -46,15 +46,19 @@ public final class ContainerMembers {
      * Returns the loss and its remedy, if a class is written as its items and has further members.
      */
     public static Optional<String> loss(ClassModel model) {
-        List<String> names =
-                model.kind() == TypeKind.COLLECTION || model.kind() == TypeKind.MAP
-                        ? of(model.type())
-                        : List.of();
+        return model.kind() == TypeKind.COLLECTION || model.kind() == TypeKind.MAP
+                ? lossAsItems(model.type())
+                : Optional.empty();
+    }
+
+    /** Returns the loss and its remedy, if a class that is written as its items has any. */
+    public static Optional<String> lossAsItems(Class<?> type) {
+        List<String> names = of(type);
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         "%s is written as its items, without %s; send a record that has the items as a member"
-                                .formatted(model.type().getName(), String.join(", ", names)));
+                                .formatted(type.getName(), String.join(", ", names)));
     }
 
     private static List<String> search(Class<?> type) {

@@ -23,6 +23,12 @@ public final class KeyRules extends PlainRules {
                         + " is neither a JDK value nor a record; use one as the key";
     }
 
+    /** Two pages with different totals are different keys. */
+    @Override
+    protected boolean keepsMembers(Class<?> iterable) {
+        return iterable.isRecord();
+    }
+
     /** A case is named only if another case could have the same text. */
     @Override
     protected Subtypes subtypes(Class<?> type) {

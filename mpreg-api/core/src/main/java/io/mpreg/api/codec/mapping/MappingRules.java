@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class MappingRules {
 
     private static final System.Logger LOG = System.getLogger(MappingRules.class.getName());
-    private static final String SENT = "a value is sent that cannot be read back";
+    static final String SENT = "a value is sent that cannot be read back";
 
     /** Texts, so that no class is retained. The application's classes bound their number. */
     private final Set<String> reported = ConcurrentHashMap.newKeySet();

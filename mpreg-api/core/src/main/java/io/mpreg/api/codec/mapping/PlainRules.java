@@ -18,14 +18,8 @@ import org.jspecify.annotations.Nullable;
 public class PlainRules extends MappingRules {
 
     private static final Converter TEXT = new Converter(null, Object::toString);
-    private static final Converter ITEMS =
-            new Converter(
-                    List.class,
-                    items -> {
-                        List<@Nullable Object> list = new ArrayList<>();
-                        ((Iterable<?>) items).forEach(list::add);
-                        return list;
-                    });
+
+    private final Converter items = new Converter(List.class, this::itemsOf);
 
     /* Weak: a class of the JDK must not retain this jar, nor this jar an application. */
     private final ClassValue<WeakReference<ClassModel>> models =
@@ -81,9 +75,26 @@ public class PlainRules extends MappingRules {
                 || TemporalAccessor.class.isAssignableFrom(plain)) {
             return TEXT;
         }
-        return Iterable.class.isAssignableFrom(plain) && ContainerMembers.of(plain).isEmpty()
-                ? ITEMS
+        return Iterable.class.isAssignableFrom(plain)
+                        && (!keepsMembers(plain) || ContainerMembers.of(plain).isEmpty())
+                ? items
                 : null;
+    }
+
+    /**
+     * Returns whether an {@code Iterable} with further members is an object, and not its items.
+     *
+     * @since 0.5
+     */
+    protected boolean keepsMembers(Class<?> iterable) {
+        return false;
+    }
+
+    private Object itemsOf(Object iterable) {
+        ContainerMembers.lossAsItems(iterable.getClass()).ifPresent(loss -> warn(SENT, loss));
+        List<@Nullable Object> list = new ArrayList<>();
+        ((Iterable<?>) iterable).forEach(list::add);
+        return list;
     }
 
     @Override
