@@ -1,17 +1,20 @@
 package io.mpreg.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionSpec;
@@ -21,8 +24,13 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.spi.BridgePublication;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.engine.node.ThreadedNode;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -89,6 +97,44 @@ class MixedEditionsTest {
         assertThat(result(newest, second).result("receipt").as(Integer.class)).isEqualTo(2);
         assertThat(result(old, first).result("book").as(String.class))
                 .doesNotContain("mpreg.client");
+    }
+
+    @Test
+    void aDelayBeyondTheLifeInAQueueIsRefusedByTheSendersEdition() {
+        MpregClient old = client("0.4");
+        MpregClient newest = client("0.5");
+        old.queues().create(QueueSpec.builder("brief").timeToLive(Duration.ofHours(1)).build());
+        QueueMessage late = QueueMessage.of("late").delay(Duration.ofHours(2));
+        DeferredOperation send =
+                new DeferredOperations(Codecs.plain(), Clock.systemUTC()).send("brief", late);
+
+        assertThatThrownBy(() -> newest.queues().send("brief", late))
+                .isInstanceOf(MpregRequestException.class)
+                .hasMessageContaining("ends first");
+        assertThatThrownBy(() -> newest.transactions().check(send))
+                .isInstanceOf(MpregRequestException.class)
+                .hasMessageContaining("ends first");
+        old.transactions().check(send);
+        old.queues().send("brief", late);
+        newest.queues().send("brief", late.delay(Duration.ofMinutes(30)));
+
+        assertThat(old.queues().info("brief").orElseThrow().stats().depth()).isEqualTo(2);
+    }
+
+    public record Page(List<String> lines, int total) implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return lines.iterator();
+        }
+    }
+
+    @Test
+    void anIterableIsAnArgumentWithItsMembersOnlyInTheNewestEdition() {
+        Page page = new Page(List.of("a"), 7);
+
+        assertThat(client("0.4").rpc().call("mpreg.echo", page).as(String[].class))
+                .containsExactly("a");
+        assertThat(client("0.5").rpc().call("mpreg.echo", page).as(Page.class)).isEqualTo(page);
     }
 
     @Test

@@ -85,7 +85,7 @@ final class ProtocolClient implements RemoteMpregClient {
         this.rpc = new RemoteRpc(connection, codec, providers);
         this.monitor = new RemoteMonitor(connection);
         this.routing = new RemoteRouting(connection);
-        this.transactions = new RemoteTransactions(connection);
+        this.transactions = new RemoteTransactions(connection, codec.edition());
         this.locks =
                 new LeasingClient(
                         new RemoteLeases(connection),

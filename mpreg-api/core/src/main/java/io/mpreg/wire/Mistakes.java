@@ -8,6 +8,9 @@ import io.mpreg.api.spi.Advice;
 /** The report of a mistake that released programs may have, by the edition of the program. */
 public final class Mistakes {
 
+    /** Stands for the edition of a client whose request has the field {@code strict}. */
+    public static final Edition STRICT = Edition.DEFAULT.with(EditionOption.STRICT_CHECKS, "true");
+
     private Mistakes() {}
 
     /**

@@ -225,6 +225,9 @@ public final class RemoteQueues implements QueueClient {
                 Request.op("queue.send").whenRefused(failure -> advice.refused(queue, failure));
         if (!QueueCodec.fits(message)) {
             NeverDue.checkOwnTimes(queue, message, codec.edition());
+            if (NeverDue.isStrict(message, codec.edition())) {
+                request.with("strict", true);
+            }
             return message(request.with("queue", queue), message);
         }
         Payload payload = codec.encode(message.payload());

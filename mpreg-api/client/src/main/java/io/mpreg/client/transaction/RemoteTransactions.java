@@ -3,6 +3,7 @@ package io.mpreg.client.transaction;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.transaction.BranchClient;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -14,10 +15,12 @@ import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.RawJson;
+import io.mpreg.wire.queue.NeverDue;
 import io.mpreg.wire.transaction.BranchForms;
 import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.OutboxOrder;
 import io.mpreg.wire.transaction.TransactionForms;
+import io.mpreg.wire.transaction.TransactionForms.Check;
 import io.mpreg.wire.transaction.TransactionForms.Contents;
 import io.mpreg.wire.transaction.TransactionForms.Lookup;
 import io.mpreg.wire.transaction.TransactionForms.Preparation;
@@ -38,18 +41,23 @@ public final class RemoteTransactions implements TransactionClient {
 
     private final Connection connection;
     private final WorkRequests work;
+    private final Edition edition;
 
-    public RemoteTransactions(Connection connection) {
+    public RemoteTransactions(Connection connection, Edition edition) {
+        this.edition = edition;
         this.connection = connection;
         this.work = new WorkRequests(connection);
     }
 
     @Override
     public void check(DeferredOperation operation) {
+        boolean strict =
+                operation instanceof DeferredOperation.Send send
+                        && NeverDue.isStrict(send.message(), edition);
         send(
                 connection,
                 TransactionForms.CHECK,
-                Request.of(TransactionForms.CHECK, List.of(operation)),
+                Request.of(TransactionForms.CHECK, new Check(List.of(operation), strict)),
                 List.of(operation));
     }
 

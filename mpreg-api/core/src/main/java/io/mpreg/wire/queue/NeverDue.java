@@ -1,6 +1,7 @@
 package io.mpreg.wire.queue;
 
 import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.wire.Millis;
@@ -19,6 +20,11 @@ public final class NeverDue {
         return !message.delay().isZero()
                 || message.deliverAt().isPresent()
                 || message.timeToLive().isPresent();
+    }
+
+    /** Returns whether the node must refuse a message that it finds to be never due. */
+    public static boolean isStrict(QueueMessage message, Edition edition) {
+        return isTimed(message) && edition.has(EditionOption.STRICT_CHECKS);
     }
 
     /**

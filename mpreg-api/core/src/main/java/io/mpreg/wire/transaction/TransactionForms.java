@@ -28,6 +28,13 @@ public final class TransactionForms {
     /** An operation that the node did not deliver, with the reason. */
     public record Refused(Ulid operation, MpregException error) {}
 
+    /**
+     * The request to check operations.
+     *
+     * @param strict true to refuse a message that would be deleted before it is due
+     */
+    public record Check(List<DeferredOperation> operations, boolean strict) {}
+
     /** A request for the operations of a transaction, from a position on. */
     public record Lookup(Ulid transaction, int offset) {}
 
@@ -53,8 +60,14 @@ public final class TransactionForms {
                     .rename("operations", "count")
                     .build();
 
-    public static final Operation<List<DeferredOperation>, Nothing> CHECK =
-            Operation.of("transaction.check", OPERATIONS.in("operations"), Nothing.FORM);
+    public static final Operation<Check, Nothing> CHECK =
+            Operation.of(
+                    "transaction.check",
+                    Form.builder(Check.class)
+                            .as("operations", OPERATIONS)
+                            .omitPreset("strict")
+                            .build(),
+                    Nothing.FORM);
 
     public static final Operation<Preparation, Nothing> PREPARE =
             Operation.of(

@@ -7,6 +7,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSettings;
@@ -34,6 +35,7 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.Mistakes;
 import io.mpreg.wire.queue.NeverDue;
 import java.time.Instant;
 import java.util.List;
@@ -102,7 +104,7 @@ final class ClientSends {
         }
         CompletableFuture<SendReceipt> outcome;
         try {
-            checkTimes(queue, message);
+            checkTimes(queue, message, context.codec().edition());
             outcome = begin(queue, message, checked(message), options, true);
         } catch (MpregLimitException e) {
             throw StoreWait.withCallerTrace(e);
@@ -120,7 +122,7 @@ final class ClientSends {
                 context.traffic().refused();
                 return refused;
             }
-            checkTimes(queue, message);
+            checkTimes(queue, message, context.codec().edition());
             return completions.forApplication(
                     context.traffic()
                             .watch(begin(queue, message, checked(message), options, false)));
@@ -160,8 +162,13 @@ final class ClientSends {
         }
     }
 
+    void refuseIfNeverDue(String queue, QueueMessage message) {
+        authorize(context, queue);
+        checkTimes(queue, withEffectiveTerms(message), Mistakes.STRICT);
+    }
+
     /* The copy of a publication is not refused for one of its queues, whose owner warns instead. */
-    void checkTimes(String queue, QueueMessage message) {
+    void checkTimes(String queue, QueueMessage message, Edition edition) {
         if (NeverDue.isTimed(message)
                 && message.topic().isEmpty()
                 && context.caller().origin() != Caller.Origin.NODE) {
@@ -170,7 +177,7 @@ final class ClientSends {
                     message,
                     placement.settings(queue).or(() -> settingsIfCreated(queue, message)),
                     Instant.ofEpochMilli(shared.millis()),
-                    context.codec().edition());
+                    edition);
         }
     }
 

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
@@ -186,9 +187,10 @@ public final class DeferredSends {
     }
 
     /** Tells the sender of a message that would be deleted before it is due. */
-    public void checkTimes(ClientContext context, String queue, QueueMessage message) {
+    public void checkTimes(
+            ClientContext context, String queue, QueueMessage message, Edition edition) {
         if (NeverDue.isTimed(message)) {
-            sends(context).checkTimes(queue, message);
+            sends(context).checkTimes(queue, message, edition);
         }
     }
 

@@ -275,6 +275,11 @@ final class LocalQueues implements NodeQueueClient {
     }
 
     @Override
+    public void refuseIfNeverDue(String queue, QueueMessage message) {
+        sends.refuseIfNeverDue(queue, message);
+    }
+
+    @Override
     public CompletableFuture<SendReceipt> sendCopy(
             String queue, QueueMessage copy, boolean admitted, boolean waits) {
         return sends.sendCopy(queue, copy, admitted, waits);

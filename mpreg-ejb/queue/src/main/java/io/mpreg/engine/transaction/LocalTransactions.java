@@ -4,6 +4,7 @@ import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.spi.EarlyDeclarer;
 import io.mpreg.api.transaction.Branch;
@@ -57,13 +58,18 @@ public final class LocalTransactions implements TransactionClient, EarlyDeclarer
 
     @Override
     public void check(DeferredOperation operation) {
+        check(operation, context.codec().edition());
+    }
+
+    /** Checks an operation for a client of the given edition. */
+    public void check(DeferredOperation operation, Edition edition) {
         table.checkOpen();
         if (EarlyOperations.isMarked(operation)) {
             runner.admitEarly(caller, operation);
         } else {
             runner.check(caller, operation);
         }
-        runner.checkTimes(context, operation);
+        runner.checkTimes(context, operation, edition);
     }
 
     @Override

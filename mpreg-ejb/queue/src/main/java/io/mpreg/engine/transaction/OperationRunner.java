@@ -5,6 +5,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendStrategy;
@@ -80,9 +81,9 @@ final class OperationRunner {
      * Checks a send's times by the edition of its own client. The later steps have only the caller,
      * and refuse nothing for them.
      */
-    void checkTimes(ClientContext client, DeferredOperation operation) {
+    void checkTimes(ClientContext client, DeferredOperation operation, Edition edition) {
         if (operation instanceof DeferredOperation.Send send) {
-            queues.checkTimes(client, send.queue(), send.message());
+            queues.checkTimes(client, send.queue(), send.message(), edition);
         }
     }
 

@@ -136,7 +136,7 @@ final class InjectedQueues implements QueueClient {
 
     @Override
     public SendReceipt send(String queue, QueueMessage message) {
-        // Over a connection, the node does not know the edition of a transaction's send.
+        // A send to an outbox may find no node that checks it.
         NeverDue.checkOwnTimes(queue, message, node.application().settings().edition());
         node.startup().sendsTo(queue);
         return joining.joins(message.transactions())

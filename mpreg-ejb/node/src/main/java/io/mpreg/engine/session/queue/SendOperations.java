@@ -57,8 +57,12 @@ public final class SendOperations {
 
     private static void send(SessionCore session, Fields fields, PendingReply answer) {
         String queue = fields.text("queue");
+        QueueMessage message = session.principalHeader().stamp(message(fields));
+        if (fields.flag("strict", false)) {
+            session.client().queues().refuseIfNeverDue(queue, message);
+        }
         answer.okWhenDone(
-                of(session).sendAsync(queue, session.principalHeader().stamp(message(fields))),
+                of(session).sendAsync(queue, message),
                 receipt -> reply(session.client(), queue, receipt));
     }
 

@@ -13,14 +13,17 @@ import static io.mpreg.wire.transaction.TransactionForms.LIST;
 import static io.mpreg.wire.transaction.TransactionForms.PREPARE;
 import static io.mpreg.wire.transaction.TransactionForms.ROLLBACK;
 
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.transaction.LocalBranches;
 import io.mpreg.engine.transaction.LocalTransactions;
+import io.mpreg.wire.Mistakes;
 import io.mpreg.wire.transaction.BranchForms;
 import io.mpreg.wire.transaction.TransactionForms;
+import io.mpreg.wire.transaction.TransactionForms.Check;
 import io.mpreg.wire.transaction.TransactionForms.Contents;
 import io.mpreg.wire.transaction.TransactionForms.Lookup;
 import io.mpreg.wire.transaction.TransactionForms.Preparation;
@@ -41,8 +44,8 @@ public final class TransactionOperations {
 
     /* Each deferred operation needs its own action, and another owner's transaction TRANSPORT. */
     public static void operations(OperationRows<LocalTransactions> rows) {
-        rows.addVoid(CHECK, SEND, READER, (on, all) -> all.forEach(on::check))
-                .onLane(all -> all.get(0).id());
+        rows.addVoid(CHECK, SEND, READER, TransactionOperations::check)
+                .onLane(q -> q.operations().get(0).id());
         rows.addVoid(PREPARE, SEND, READER, (on, q) -> on.prepare(q.transaction(), q.operations()))
                 .onLane(Preparation::transaction);
         rows.breaker(UNLESS_FORCED)
@@ -66,6 +69,11 @@ public final class TransactionOperations {
                                         q.transaction(), whole(on, q.work()), q.work().repeated()))
                 .onLane(BranchForms.Execution::transaction);
         branches(rows);
+    }
+
+    private static void check(LocalTransactions on, Check request) {
+        Edition edition = request.strict() ? Mistakes.STRICT : Edition.DEFAULT;
+        request.operations().forEach(one -> on.check(one, edition));
     }
 
     private static void branches(OperationRows<LocalTransactions> rows) {

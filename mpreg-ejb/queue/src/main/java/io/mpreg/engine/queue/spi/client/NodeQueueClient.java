@@ -79,6 +79,9 @@ public interface NodeQueueClient extends QueueClient {
      */
     void checkRoom(String queue, QueueMessage copy);
 
+    /** Throws if a message would be deleted before it is due. It does not block. */
+    void refuseIfNeverDue(String queue, QueueMessage message);
+
     /**
      * Sends the copy of a fan-out.
      *
