@@ -18,6 +18,11 @@ public final class JsonException extends RuntimeException {
         this("", reason, false);
     }
 
+    /** Returns the failure for an array of several items in the place of one value. */
+    public static JsonException severalValues() {
+        return new JsonException("one value is needed, and this is a list of several");
+    }
+
     /** Creates the failure for a value that is another case of the wanted type's hierarchy. */
     public static JsonException otherCase(String reason) {
         return new JsonException("", reason, true);

@@ -20,6 +20,14 @@ public interface JsonShape {
     }
 
     /**
+     * Returns whether the value is no list. A provider reads an array as one of its items then, so
+     * only an array of one item fits, which has this shape.
+     */
+    default boolean isSingle() {
+        return false;
+    }
+
+    /**
      * Checks a scalar.
      *
      * @param value a {@code String}, {@code Boolean}, {@code Long}, {@code BigDecimal} or null

@@ -36,7 +36,8 @@ final class ShapeFitter extends JsonReader {
             tokens.add(Kind.END_OBJECT, null);
         } else if (in[at] == '[') {
             tokens.add(Kind.START_ARRAY, null);
-            items(shape == null ? null : shape.item());
+            boolean single = shape != null && shape.isSingle();
+            items(shape == null || single ? shape : shape.item(), single);
             tokens.add(Kind.END_ARRAY, null);
         } else {
             scalar(shape);
@@ -59,12 +60,15 @@ final class ShapeFitter extends JsonReader {
         depth--;
     }
 
-    private void items(@Nullable JsonShape item) {
+    private void items(@Nullable JsonShape item, boolean single) {
         if (begin(']')) {
             return;
         }
         int index = 0;
         do {
+            if (single && index > 0) {
+                throw JsonException.severalValues();
+            }
             try {
                 fit(item);
             } catch (JsonException e) {

@@ -148,14 +148,18 @@ final class JsonbConverters {
                                                 .isAssignableFrom(raw)
                                         ? provided
                                         : adapter)
-                .or(
-                        () ->
-                                Optional.of(
-                                                new Converter(
-                                                        null,
-                                                        SqlDates.around(provided.step(), writing)))
-                                        .filter(any -> raw == Date.class))
-                .or(() -> isProvided(raw, writing) ? Optional.of(provided) : Optional.empty());
+                .or(() -> standard(provided, raw, writing));
+    }
+
+    private Optional<Converter> standard(Converter provided, Class<?> type, boolean writing) {
+        if (!isProvided(type, writing)) {
+            return Optional.empty();
+        }
+        Converter own =
+                type == Date.class
+                        ? new Converter(null, SqlDates.around(provided.step(), writing))
+                        : provided;
+        return Optional.of(DateReading.checking(own, type, writing));
     }
 
     /** Returns whether the form of a type depends on the provider or its settings. */
@@ -255,15 +259,14 @@ final class JsonbConverters {
         return type -> {
             Class<?> raw = GenericTypes.raw(type);
             if (dates != null && isDate(raw)) {
-                return provided(
+                Supplier<Jsonb> formatting =
                         () ->
                                 jsonb(
                                         dates,
                                         copy ->
                                                 copy.withDateFormat(
-                                                        dates.value(), locale(dates.locale()))),
-                        raw,
-                        writing);
+                                                        dates.value(), locale(dates.locale())));
+                return DateReading.checking(provided(formatting, raw, writing), raw, writing);
             }
             return numbers != null && isNumber(raw) ? formatted(numbers, raw, writing) : null;
         };

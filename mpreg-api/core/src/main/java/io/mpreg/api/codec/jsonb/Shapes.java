@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class Shapes {
 
     private static final JsonShape ANY = new JsonShape() {};
+    private static final JsonShape ANY_SINGLE = new Single() {};
 
     private final JsonbRules rules;
     private final Map<Type, JsonShape> known = new ConcurrentHashMap<>();
@@ -36,12 +37,14 @@ final class Shapes {
     }
 
     private JsonShape of(Type type, Converter.Lookup member) {
-        if (rules.converter(type, member, false) != null) {
-            return ANY;
+        Converter converter = rules.converter(type, member, false);
+        if (converter != null) {
+            return converter.step() instanceof DateReading ? ANY_SINGLE : ANY;
         }
         Class<?> raw = GenericTypes.raw(type);
         return switch (rules.model(raw).kind()) {
-            case SCALAR -> Scalars.has(raw) ? new Scalar(raw) : ANY;
+            case SCALAR -> Scalars.has(raw) ? new Scalar(raw) : ANY_SINGLE;
+            case ENUM -> ANY_SINGLE;
             case OPTIONAL -> of(GenericTypes.item(type), member);
             case ARRAY, COLLECTION -> new Items(of(GenericTypes.item(type), member));
             case MAP ->
@@ -49,6 +52,14 @@ final class Shapes {
             case OBJECT -> known.computeIfAbsent(type, Fields::new);
             default -> ANY;
         };
+    }
+
+    /** A value that is no list. */
+    private interface Single extends JsonShape {
+        @Override
+        default boolean isSingle() {
+            return true;
+        }
     }
 
     /** An array. */
@@ -75,7 +86,7 @@ final class Shapes {
     /**
      * An object with declared properties. Their shapes are built lazily, as types may be recursive.
      */
-    private final class Fields implements JsonShape {
+    private final class Fields implements Single {
 
         private final Type type;
         private final Map<String, Property> properties =
@@ -110,7 +121,7 @@ final class Shapes {
     }
 
     /** A number, boolean or character. */
-    private record Scalar(Class<?> type) implements JsonShape {
+    private record Scalar(Class<?> type) implements Single {
 
         @Override
         public @Nullable String scalar(@Nullable Object value) {
