@@ -67,7 +67,8 @@ public final class MockPartners implements PartnerService {
                 new Booking(kind, entry.id()),
                 new Tries(
                         request == Request.CHECK ? 1 : 0,
-                        isHit ? FAILING_TRIES : HEALTHY_TRIES,
+                        // A message runs with its batch, and then alone.
+                        (isHit ? FAILING_TRIES : HEALTHY_TRIES) * (kind == Kind.BATCH ? 2 : 1),
                         request == Request.NOTIFY ? requests : 0),
                 Tries::plus);
         return isHit ? failures.getOrDefault(request, Answer.OK) : Answer.OK;

@@ -19,6 +19,7 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.spi.OrdinaryRetries;
+import io.mpreg.api.spi.PullTerms;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.concurrent.Futures;
@@ -145,6 +146,14 @@ final class HandlerWatch implements ApplicationHost {
     }
 
     @Override
+    public void consumerTook(ConsumerSpec consumer, Delivery<?> delivery) {
+        if (!down) {
+            failures.retried(OpenFailures.Consumption.of(consumer, delivery.messageId()));
+            failures.retried(OpenFailures.Consumption.of(consumer, delivery.payload()));
+        }
+    }
+
+    @Override
     public void consumerFailed(
             Method method, ConsumerSpec consumer, Delivery<?> delivery, Throwable failure) {
         record(
@@ -184,6 +193,15 @@ final class HandlerWatch implements ApplicationHost {
             DeliveryListener<?> watched = consumer(listener, name, work);
             arguments[last] =
                     listener instanceof OrdinaryRetries ? new OrdinaryRetries<>(watched) : watched;
+        } else if (arguments[0] instanceof ConsumerSpec spec
+                && handler instanceof PullTerms terms) {
+            Object watched =
+                    decoding(
+                            terms.payload(),
+                            name("the consumer of queue " + spec.queue()),
+                            message -> OpenFailures.Consumption.of(spec, message),
+                            false);
+            arguments[last] = new PullTerms((Type) watched, terms.ordinaryRetries());
         } else if (arguments[0] instanceof SubscriptionSpec spec
                 && handler instanceof MessageListener<?> listener) {
             String name = name("the subscriber to " + String.join(", ", spec.patterns()));

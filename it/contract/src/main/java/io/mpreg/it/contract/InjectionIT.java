@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.mpreg.api.Correlation;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSettings;
@@ -24,6 +25,7 @@ import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
 import io.mpreg.it.probe.name.Biller;
+import io.mpreg.it.probe.name.Packer;
 import io.mpreg.it.probe.name.Sorter;
 import io.mpreg.it.probe.name.Texter;
 import io.mpreg.it.probe.payload.Cashier;
@@ -32,10 +34,12 @@ import io.mpreg.it.probe.stream.Archivist;
 import io.mpreg.it.probe.stream.StreamRules;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.assertj.core.api.SoftAssertions;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -57,7 +61,8 @@ public class InjectionIT {
         return Artefacts.shared("shared.war")
                 .addPackage(StreamRules.class.getPackage())
                 .addPackage(Cashier.class.getPackage())
-                .addClasses(Biller.class, EarlyWriter.class, Sorter.class, Texter.class);
+                .addClasses(
+                        Biller.class, EarlyWriter.class, Packer.class, Sorter.class, Texter.class);
     }
 
     @Deployment(name = "bundled", order = 3, testable = false)
@@ -65,7 +70,8 @@ public class InjectionIT {
         return Artefacts.bundled("bundled.war")
                 .addPackage(StreamRules.class.getPackage())
                 .addPackage(Cashier.class.getPackage())
-                .addClasses(Biller.class, EarlyWriter.class, Sorter.class, Texter.class);
+                .addClasses(
+                        Biller.class, EarlyWriter.class, Packer.class, Sorter.class, Texter.class);
     }
 
     @Deployment(name = "remote", order = 4, testable = false)
@@ -73,7 +79,8 @@ public class InjectionIT {
         return Artefacts.remote("remote.war")
                 .addPackage(StreamRules.class.getPackage())
                 .addPackage(Cashier.class.getPackage())
-                .addClasses(Biller.class, EarlyWriter.class, Sorter.class, Texter.class);
+                .addClasses(
+                        Biller.class, EarlyWriter.class, Packer.class, Sorter.class, Texter.class);
     }
 
     @Test
@@ -269,6 +276,52 @@ public class InjectionIT {
                             () ->
                                     assertThat(reports.get())
                                             .containsExactlyInAnyOrderElementsOf(calls));
+        }
+    }
+
+    @Test
+    void aMethodGetsBatchesWithEveryAttachment() {
+        try (RemoteMpregClient client = MpregClients.connect(RemoteOptions.to(Node.webSocket()))) {
+            QueueClient queues = client.queues();
+            queues.create(QueueSpec.named(Packer.REPORTS));
+            List<Packer.Box> boxes = new CopyOnWriteArrayList<>();
+            queues.<Packer.Box>consume(
+                    ConsumerSpec.of(Packer.REPORTS).autoAck(true),
+                    Packer.Box.class,
+                    report -> boxes.add(report.body()));
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> queues.info(Packer.ITEMS).isPresent());
+            List<Integer> sent = new ArrayList<>();
+            Set<String> withBatches = new HashSet<>();
+            int rounds = 0;
+            // The applications compete, so one may get nothing in a round.
+            while (withBatches.size() < 3 && rounds++ < 50) {
+                queues.pause(Packer.ITEMS);
+                queues.send(Packer.ITEMS, -1);
+                for (int i = 0; i < 20; i++) {
+                    queues.send(Packer.ITEMS, sent.size());
+                    sent.add(sent.size());
+                }
+                queues.resume(Packer.ITEMS);
+                await().atMost(Duration.ofSeconds(30))
+                        .untilAsserted(
+                                () ->
+                                        assertThat(
+                                                        boxes.stream()
+                                                                .flatMap(
+                                                                        box ->
+                                                                                box
+                                                                                        .items()
+                                                                                        .stream()))
+                                                .containsExactlyInAnyOrderElementsOf(sent));
+                boxes.stream()
+                        .filter(box -> box.items().size() > 1)
+                        .forEach(box -> withBatches.add(box.attachment()));
+            }
+
+            assertThat(withBatches).containsExactlyInAnyOrder("SHARED", "BRIDGED", "REMOTE");
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> queues.deadLetters(Packer.ITEMS, 99).size() == sent.size() / 20);
         }
     }
 

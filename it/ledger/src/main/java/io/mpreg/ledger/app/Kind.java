@@ -5,6 +5,7 @@ import java.util.Locale;
 /** The kinds of durable methods. Each books into its own table. */
 public enum Kind {
     CONSUMER,
+    BATCH,
     GROUP,
     STREAM,
     SCHEDULE,

@@ -1,5 +1,6 @@
 package io.mpreg.ledger.app;
 
+import io.mpreg.api.queue.MpregBatch;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.stream.MpregStream;
@@ -8,6 +9,7 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 
 /** The durable methods that keep their names. {@link FirstNames} has the others. */
 @ApplicationScoped
@@ -18,6 +20,14 @@ public class Receivers {
     @MpregConsumer(queue = Routes.QUEUE, concurrency = 2, maxDepth = Routes.DEPTH)
     public void consume(Entry entry) throws IOException, SQLException {
         books.bookAndSend(Kind.CONSUMER, entry);
+    }
+
+    @MpregConsumer(queue = Routes.BATCHED_QUEUE)
+    @MpregBatch
+    public void consumeAll(List<Entry> entries) throws IOException, SQLException {
+        for (Entry entry : entries) {
+            books.bookAndSend(Kind.BATCH, entry);
+        }
     }
 
     @MpregConsumer(queue = Routes.STREAM, group = "books", concurrency = 2)

@@ -16,6 +16,7 @@ public final class Routes {
     /** The entries that fill a queue or a persistent name. */
     public static final int DEPTH = 16;
 
+    static final String BATCHED_QUEUE = "ledger-batched";
     static final String STREAM = "ledger-stream";
     static final String POSTED = "ledger.posted";
     static final String BOOKED = "ledger.booked";
@@ -25,6 +26,7 @@ public final class Routes {
     /** Sends an entry to each kind of method but the schedule. */
     public static void send(MpregClient mpreg, Entry entry) {
         mpreg.queues().send(QUEUE, QueueMessage.of(entry).orderingKey(entry.key()));
+        mpreg.queues().send(BATCHED_QUEUE, QueueMessage.of(entry).orderingKey(entry.key()));
         mpreg.queues().send(STREAM, QueueMessage.of(entry).orderingKey(entry.key()));
         mpreg.topics()
                 .publish(

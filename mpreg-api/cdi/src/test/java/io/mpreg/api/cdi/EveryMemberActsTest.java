@@ -147,6 +147,7 @@ class EveryMemberActsTest {
                     "MpregProvider",
                     "MpregLocked",
                     "MpregAbortOn",
+                    "MpregBatch",
                     "MpregTouches");
 
     public interface Api {

@@ -6,6 +6,7 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.pull.PullConsumer;
+import io.mpreg.api.spi.PullTerms;
 import io.mpreg.api.spi.Taker;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.connection.RegistrationIds;
@@ -59,6 +60,7 @@ public final class RemoteConsumers {
         if (observing.compareAndSet(false, true)) {
             connection.observe(state -> pulling.values().forEach(RemoteTakes::checkLink));
         }
+        PullTerms terms = PullTerms.of(type);
         return Taker.open(
                 spec,
                 connection.threads().callbacks(),
@@ -73,8 +75,8 @@ public final class RemoteConsumers {
                                             start(
                                                     ConsumerForms.PULL,
                                                     spec.autoAck(false),
-                                                    type,
-                                                    counted));
+                                                    terms.payload(),
+                                                    terms.marked(counted)));
                     pulling.put(made.id(), made);
                     made.ended().whenComplete((none, failure) -> pulling.remove(made.id(), made));
                     return made;

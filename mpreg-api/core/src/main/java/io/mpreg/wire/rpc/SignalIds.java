@@ -33,6 +33,7 @@ public final class SignalIds {
     public static final SignalIds NONE = new SignalIds(List.of());
 
     private static final int DIGITS = 32;
+    private static final Object BATCH = new Object();
     private static final ThreadLocal<@Nullable Call> RUNNING = new ThreadLocal<>();
 
     private final List<String> receiver;
@@ -102,6 +103,14 @@ public final class SignalIds {
         return call;
     }
 
+    /**
+     * Begins a call for several messages, in which a signal needs an id of its own: a repetition
+     * may have other messages beside them. {@link #leave} must follow.
+     */
+    public @Nullable Call enterBatch() {
+        return enter(BATCH);
+    }
+
     /** Returns this thread's call, for {@link #resume}. */
     public static @Nullable Call capture() {
         return RUNNING.get();
@@ -142,6 +151,10 @@ public final class SignalIds {
         Call call = RUNNING.get();
         if (call == null) {
             return sender.test(Optional.empty());
+        }
+        if (call.message.equals(BATCH)) {
+            throw MpregRequestException.field(
+                    FIELD, "a signal from a batch has no default id; give it one from its message");
         }
         Map<List<String>, Integer> sent = Objects.requireNonNullElseGet(call.sent, HashMap::new);
         call.sent = sent;

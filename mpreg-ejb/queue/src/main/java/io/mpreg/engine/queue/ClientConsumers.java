@@ -8,6 +8,7 @@ import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.spi.OrdinaryRetries;
+import io.mpreg.api.spi.PullTerms;
 import io.mpreg.api.spi.Taker;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
@@ -48,6 +49,7 @@ record ClientConsumers(
     }
 
     <T> PullConsumer<T> openPull(ConsumerSpec spec, Type type) {
+        PullTerms terms = PullTerms.of(type);
         return Taker.open(
                 spec,
                 context.callbacks(),
@@ -55,8 +57,8 @@ record ClientConsumers(
                 listener ->
                         attachPull(
                                 spec.autoAck(false),
-                                type,
-                                hasLongRetries(listener),
+                                terms.payload(),
+                                hasLongRetries(terms.marked(listener)),
                                 sink(listener)));
     }
 

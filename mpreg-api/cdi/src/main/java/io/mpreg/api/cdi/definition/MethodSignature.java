@@ -3,9 +3,11 @@ package io.mpreg.api.cdi.definition;
 import io.mpreg.api.Message;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.MpregBatch;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.topic.MpregSubscribe;
+import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * The parameters of an annotated method.
@@ -81,6 +84,36 @@ public record MethodSignature(Method method, List<PayloadParameter> payloads) {
             Class<?> envelope,
             Method method,
             DefinitionErrors problems) {
+        return ofReceiver(annotation, envelope, method, UnaryOperator.identity(), problems);
+    }
+
+    /** Validates the single parameter of a consumer of batches, and describes the list's items. */
+    public static Optional<MethodSignature> ofBatch(Method method, DefinitionErrors problems) {
+        if (method.getParameterCount() == 1 && method.getParameterTypes()[0] != List.class) {
+            problems.add(
+                    MpregBatch.class,
+                    method,
+                    "its parameter is a "
+                            + method.getParameterTypes()[0].getSimpleName()
+                            + ", should be a List of payloads or of deliveries");
+            return Optional.empty();
+        }
+        return ofReceiver(
+                MpregConsumer.class, Delivery.class, method, MethodSignature::argument, problems);
+    }
+
+    /** Returns the type in which a receiver with one parameter takes each message. */
+    public static Type ofEachMessage(AnnotatedMethod<?> receiver) {
+        Type parameter = receiver.getJavaMember().getGenericParameterTypes()[0];
+        return receiver.isAnnotationPresent(MpregBatch.class) ? argument(parameter) : parameter;
+    }
+
+    private static Optional<MethodSignature> ofReceiver(
+            Class<? extends Annotation> annotation,
+            Class<?> envelope,
+            Method method,
+            UnaryOperator<Type> ofEachMessage,
+            DefinitionErrors problems) {
         int before = problems.texts().size();
         checkModifiers(annotation, method, problems);
         if (method.getParameterCount() != 1) {
@@ -95,7 +128,7 @@ public record MethodSignature(Method method, List<PayloadParameter> payloads) {
             return Optional.empty();
         }
         Parameter parameter = method.getParameters()[0];
-        Type type = parameter.getParameterizedType();
+        Type type = ofEachMessage.apply(parameter.getParameterizedType());
         boolean whole = erased(type) == envelope;
         Type inner = whole ? argument(type) : type;
         checkType(annotation, method, parameter, inner, problems);
@@ -195,7 +228,7 @@ public record MethodSignature(Method method, List<PayloadParameter> payloads) {
         return annotation == MpregSubscribe.class ? "take a Message, or the payload" : "remove it";
     }
 
-    /** Returns the payload type of a message or delivery type. */
+    /** Returns the payload type of a message or delivery type, or the item type of a list. */
     public static Type argument(Type envelope) {
         if (!(envelope instanceof ParameterizedType generic)) {
             return Object.class;

@@ -7,6 +7,7 @@ import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.receiver.FailedDeliveries;
 import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.transaction.InboxShare;
+import io.mpreg.api.cdi.transaction.TransactedBatch;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.Identity;
@@ -14,7 +15,9 @@ import io.mpreg.client.DeliveryLeases;
 import io.mpreg.client.Receiver;
 import io.mpreg.concurrent.Futures;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +81,63 @@ record ConsumerCalls(
                 running.leave();
             }
         }
+    }
+
+    /**
+     * Calls the method for several deliveries of one sender, and settles them if that succeeds.
+     *
+     * @return whether they are settled; a failure is that of the call, and has settled none
+     */
+    CompletionStage<Boolean> processTogether(
+            List<Delivery<Object>> deliveries, Identity sender, ConsumerMethod.Batch list) {
+        if (!running.enter()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        TransactedBatch batch = new TransactedBatch(deliveries);
+        CompletionStage<Boolean> worked;
+        try {
+            @Nullable Object[] arguments = list.arguments(batch.deliveries());
+            boolean joins = method.transaction().applies();
+            Object result =
+                    method.guard()
+                            .call(
+                                    sender,
+                                    node.callers(),
+                                    () ->
+                                            joins
+                                                    ? callInTransaction(batch, arguments)
+                                                    : callApart(arguments));
+            worked =
+                    result instanceof CompletionStage<?> stage
+                            ? running.untilAbandoned(stage).thenApply(any -> true)
+                            : CompletableFuture.completedFuture(
+                                    !joins || Boolean.TRUE.equals(result));
+        } catch (Exception | Error e) {
+            worked = CompletableFuture.failedFuture(e);
+        }
+        return worked.whenComplete(
+                (done, failure) -> {
+                    try {
+                        if (Boolean.TRUE.equals(done)) {
+                            failed.succeeded();
+                            batch.settle().forEach(FailedDeliveries::logFailure);
+                        }
+                    } finally {
+                        running.leave();
+                    }
+                });
+    }
+
+    private @Nullable Object callInTransaction(TransactedBatch batch, @Nullable Object[] arguments)
+            throws Exception {
+        return invoker.inContext(
+                () ->
+                        method.transaction()
+                                .run(
+                                        batch,
+                                        method.annotation().group(),
+                                        maxRunTime,
+                                        () -> running.awaited(call(arguments))));
     }
 
     /**

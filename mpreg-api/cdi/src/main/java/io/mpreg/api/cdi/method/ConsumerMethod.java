@@ -16,9 +16,11 @@ import io.mpreg.api.cdi.transaction.ConsumerTransaction;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.MpregAbortOn;
+import io.mpreg.api.queue.MpregBatch;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.queue.MpregThrottle;
+import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.stream.MpregStream;
@@ -33,13 +35,16 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A method with {@link MpregConsumer} or {@link MpregSchedule}, which a {@link MethodConsumer}
- * calls.
+ * A method with {@link MpregConsumer} or {@link MpregSchedule}, which a {@link MethodConsumer} or a
+ * {@link BatchConsumer} calls.
  */
 record ConsumerMethod(
         Bean<?> bean,
@@ -54,21 +59,54 @@ record ConsumerMethod(
         Input input)
         implements ServedMethod {
 
+    private static final int MAX_ID_NAME = 80;
+
     /**
      * The part of a delivery that a method takes.
      *
      * @param type the type that payloads are converted to
      * @param arguments returns the arguments of a call
+     * @param batch present if the method takes a list
      */
-    record Input(Type type, Function<Delivery<Object>, @Nullable Object[]> arguments) {
+    record Input(
+            Type type,
+            Function<Delivery<Object>, @Nullable Object[]> arguments,
+            Optional<Batch> batch) {
 
-        static Input of(MethodSignature.PayloadParameter parameter) {
+        Input(Type type, Function<Delivery<Object>, @Nullable Object[]> arguments) {
+            this(type, arguments, Optional.empty());
+        }
+
+        static Input of(MethodSignature.PayloadParameter parameter, @Nullable MpregBatch batches) {
+            if (batches != null) {
+                Batch batch = new Batch(batches.value(), parameter.whole());
+                return new Input(
+                        parameter.type(),
+                        delivery -> batch.arguments(List.of(delivery)),
+                        Optional.of(batch));
+            }
             return new Input(
                     parameter.type(),
                     delivery ->
                             new @Nullable Object[] {
                                 parameter.whole() ? delivery : delivery.body()
                             });
+        }
+    }
+
+    /**
+     * The list that a method with {@link MpregBatch} takes.
+     *
+     * @param size its greatest size
+     * @param whole whether its items are deliveries, and not payloads
+     */
+    record Batch(int size, boolean whole) {
+
+        /** Returns the arguments of a call. The method may change its list. */
+        @Nullable Object[] arguments(List<? extends Delivery<Object>> deliveries) {
+            List<@Nullable Object> items = new ArrayList<>(deliveries.size());
+            deliveries.forEach(delivery -> items.add(whole ? delivery : delivery.body()));
+            return new @Nullable Object[] {items};
         }
     }
 
@@ -101,6 +139,12 @@ record ConsumerMethod(
                         MpregAbortOn.class,
                         method,
                         "only a @MpregConsumer, a @MpregSchedule, a function or a persistent subscriber takes it; remove it");
+            }
+            if (found.has(MpregBatch.class)) {
+                problems.add(
+                        MpregBatch.class,
+                        method,
+                        "the method is no @MpregConsumer; add that annotation, which names the queue");
             }
             if (found.has(MpregStream.class)) {
                 problems.add(
@@ -137,7 +181,20 @@ record ConsumerMethod(
                     "concurrency is " + consumer.concurrency() + ", should be at least 1");
         }
         found.checkVisible(MpregConsumer.class, problems);
-        return MethodSignature.ofReceiver(MpregConsumer.class, Delivery.class, method, problems)
+        MpregBatch batch = found.read(MpregBatch.class);
+        if (batch != null && (batch.value() < 1 || batch.value() > PullConsumer.MAX_TAKE)) {
+            problems.add(
+                    MpregBatch.class,
+                    method,
+                    "the size is "
+                            + batch.value()
+                            + ", should be from 1 to "
+                            + PullConsumer.MAX_TAKE);
+        }
+        return (batch == null
+                        ? MethodSignature.ofReceiver(
+                                MpregConsumer.class, Delivery.class, method, problems)
+                        : MethodSignature.ofBatch(method, problems))
                 .map(
                         signature ->
                                 new ConsumerMethod(
@@ -154,7 +211,7 @@ record ConsumerMethod(
                                                 found.annotated()),
                                         observed,
                                         FinalFailures.of(found),
-                                        Input.of(signature.payloads().get(0))));
+                                        Input.of(signature.payloads().get(0), batch)));
     }
 
     /**
@@ -199,6 +256,18 @@ record ConsumerMethod(
         return declared.isStream(annotation.queue())
                 ? MethodRole.STREAM_CONSUMER
                 : MethodRole.CONSUMER;
+    }
+
+    /*
+     * The id names the method for operators. With the parentheses, a broadcast does not wait for the
+     * consumer once it is gone; over a connection it does, because the client comes back.
+     */
+    String newId(NodeTracker node) {
+        Method method = signature.method();
+        String name = method.getDeclaringClass().getSimpleName() + "." + method.getName();
+        return name.substring(Math.max(0, name.length() - MAX_ID_NAME))
+                + (node.isDirect() ? "()-" : "-")
+                + UUID.randomUUID();
     }
 
     /** Creates the calls of this method. */

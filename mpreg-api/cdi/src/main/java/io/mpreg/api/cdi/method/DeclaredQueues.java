@@ -15,11 +15,13 @@ import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.spi.OrdinaryRetries;
+import io.mpreg.api.spi.PullTerms;
 import io.mpreg.api.stream.MpregStream;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.wire.DurationText;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.queue.ThrottleLimits;
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -152,9 +154,16 @@ final class DeclaredQueues {
 
     /** Returns a listener that keeps to the queue's {@code maxRetries}, if a method sets that. */
     <T> DeliveryListener<T> retrying(String queue, DeliveryListener<T> listener) {
-        return declared.containsKey(new Setting(queue, "maxRetries"))
-                ? new OrdinaryRetries<>(listener)
-                : listener;
+        return setsRetries(queue) ? new OrdinaryRetries<>(listener) : listener;
+    }
+
+    /** Returns the type for a pull consumer that does the same. */
+    PullTerms retrying(String queue, Type payload) {
+        return new PullTerms(payload, setsRetries(queue));
+    }
+
+    private boolean setsRetries(String queue) {
+        return declared.containsKey(new Setting(queue, "maxRetries"));
     }
 
     /** Returns whether a method declares the queue as a stream. */

@@ -15,7 +15,6 @@ import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.wire.queue.UnreadablePayload;
-import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
@@ -34,8 +32,6 @@ import java.util.stream.Collectors;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class MethodConsumer {
-
-    private static final int MAX_ID_NAME = 80;
 
     /** The methods; that of a subtype precedes that of its supertype. */
     private final List<ConsumerCalls> methods;
@@ -105,7 +101,9 @@ final class MethodConsumer {
                 new TrackedRegistration<>(
                         "consumer " + names() + " of queue " + spec.queue(),
                         (client, id) ->
-                                consume(client.queues(), spec.id(id.orElseGet(this::newId))));
+                                consume(
+                                        client.queues(),
+                                        spec.id(id.orElseGet(() -> first.newId(node)))));
         methods.forEach(one -> tracked.shownAs(one.receiver()));
         return tracked;
     }
@@ -114,18 +112,6 @@ final class MethodConsumer {
         return methods.stream()
                 .map(one -> DefinitionErrors.name(one.method().signature().method()))
                 .collect(Collectors.joining(" and "));
-    }
-
-    /*
-     * The id names the method for operators. With the parentheses, a broadcast does not wait for the
-     * consumer once it is gone; over a connection it does, because the client comes back.
-     */
-    private String newId() {
-        Method method = first.signature().method();
-        String name = method.getDeclaringClass().getSimpleName() + "." + method.getName();
-        return name.substring(Math.max(0, name.length() - MAX_ID_NAME))
-                + (node.isDirect() ? "()-" : "-")
-                + UUID.randomUUID();
     }
 
     /** Starts a consumer, and creates the queue if it is missing. */

@@ -209,7 +209,14 @@ public final class ServedMethods {
             Receiver shown =
                     node.receivers().add(served.role().kind(), DefinitionErrors.name(method));
             if (served instanceof ConsumerMethod consumer) {
-                consumers.add(consumer.calls(invoker, running.calls, node, shown));
+                ConsumerCalls calls = consumer.calls(invoker, running.calls, node, shown);
+                consumer.input()
+                        .batch()
+                        .ifPresentOrElse(
+                                batch ->
+                                        early.consumers.add(
+                                                new BatchConsumer(calls, batch).tracked()),
+                                () -> consumers.add(calls));
             } else if (served instanceof ServedMethod.Registered alone) {
                 TrackedRegistration<?> tracked =
                         alone.tracked(invoker, running.calls, node, shown).shownAs(shown);

@@ -43,6 +43,11 @@ public interface ApplicationHost {
         attempt.run();
     }
 
+    /**
+     * Notes that a method takes a delivery from a pull consumer, so that no listener has seen it.
+     */
+    default void consumerTook(ConsumerSpec consumer, Delivery<?> delivery) {}
+
     /** Notes that a consumer method or a scheduled method has failed for a delivery. */
     default void consumerFailed(
             Method method, ConsumerSpec consumer, Delivery<?> delivery, Throwable failure) {}

@@ -35,6 +35,10 @@ record InboxTable(InstantSource clock, Duration retention) {
     private static final int RECEIVER_LENGTH = 512;
     private static final int PURGE_ROWS = 500;
     private static final int STATEMENT_TIMEOUT_S = 5;
+    private static final String INSERT =
+            "INSERT INTO MPREG_INBOX (ID, RECEIVER, EXPIRES) VALUES (?, ?, ?)";
+    private static final Comparator<Key> ORDER =
+            Comparator.comparing(Key::id).thenComparing(Key::receiver);
 
     private record Key(String id, String receiver) {}
 
@@ -60,6 +64,42 @@ record InboxTable(InstantSource clock, Duration retention) {
             extend(connection, key, expires);
         }
         return insert(connection, dialect, new Key(id.toString(), digest(receiver)), expires);
+    }
+
+    /**
+     * Records several messages with one batch of statements.
+     *
+     * @return false if the key of one is taken; the transaction must then be rolled back
+     */
+    boolean insertAll(Connection connection, Dialect dialect, List<InboxKey> messages)
+            throws SQLException {
+        long expires = clock.millis() + Millis.of(retention);
+        // Two consumers with some of the same messages take the locks in one order.
+        List<Key> keys = messages.stream().map(one -> key(one, dialect)).sorted(ORDER).toList();
+        try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
+            for (Key key : keys) {
+                bind(insert, 1, key);
+                insert.setLong(3, expires);
+                insert.addBatch();
+            }
+            insert.executeBatch();
+            return true;
+        } catch (SQLException e) {
+            // Some drivers give the cause only as the next exception.
+            for (SQLException one = e; one != null; one = one.getNextException()) {
+                if (SqlErrors.isDuplicateKey(one, dialect)) {
+                    return false;
+                }
+            }
+            throw e;
+        }
+    }
+
+    private static Key key(InboxKey message, Dialect dialect) {
+        String receiver = receiver(message.source(), message.group());
+        return new Key(
+                message.message().toString(),
+                fits(receiver, dialect) ? receiver : digest(receiver));
     }
 
     /** Returns whether the caller's transaction has a row that {@link #insert} has written. */
@@ -104,9 +144,7 @@ record InboxTable(InstantSource clock, Duration retention) {
 
     private static boolean insert(Connection connection, Dialect dialect, Key key, long expires)
             throws SQLException {
-        try (PreparedStatement insert =
-                connection.prepareStatement(
-                        "INSERT INTO MPREG_INBOX (ID, RECEIVER, EXPIRES) VALUES (?, ?, ?)")) {
+        try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
             bind(insert, 1, key);
             insert.setLong(3, expires);
             insert.executeUpdate();
@@ -164,7 +202,7 @@ record InboxTable(InstantSource clock, Duration retention) {
             return false;
         }
         // Servers that purge at the same time take the locks in one order.
-        expired.sort(Comparator.comparing(Key::id).thenComparing(Key::receiver));
+        expired.sort(ORDER);
         try (PreparedStatement delete =
                 connection.prepareStatement(
                         "DELETE FROM MPREG_INBOX WHERE ID = ? AND RECEIVER = ? AND EXPIRES <= ?")) {

@@ -207,6 +207,11 @@ public final class JdbcOutbox {
                                 key.message()));
     }
 
+    /** Works like {@link #claim} for several messages, and returns false if one may be known. */
+    public boolean claimAll(List<InboxKey> keys) {
+        return database.joined(connection -> inbox.insertAll(connection, database.dialect(), keys));
+    }
+
     /**
      * Returns whether the caller's transaction still has its {@link #claim}. A database that has
      * rolled back at a deadlock goes on in a new transaction, without it.

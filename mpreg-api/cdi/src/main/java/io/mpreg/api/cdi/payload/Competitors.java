@@ -6,6 +6,7 @@ import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.codec.mapping.GenericTypes;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.MpregBatch;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.selector.MpregSelector;
 import io.mpreg.api.topic.MpregSubscribe;
@@ -30,8 +31,8 @@ import java.util.stream.Collectors;
  */
 final class Competitors {
 
-    /** A method, and the type of its payloads. */
-    record Member(String place, Type type) {}
+    /** A method, the type of its payloads, and whether it takes batches of them. */
+    record Member(String place, Type type, boolean batches) {}
 
     /**
      * The source of the messages.
@@ -48,6 +49,10 @@ final class Competitors {
             return members.stream().map(Member::type).distinct().toList();
         }
 
+        boolean hasBatches() {
+            return members.stream().anyMatch(Member::batches);
+        }
+
         String places() {
             return members.stream().map(Member::place).collect(Collectors.joining(" and "));
         }
@@ -61,7 +66,7 @@ final class Competitors {
         if (method.getParameterCount() != 1) {
             return;
         }
-        Type taken = method.getGenericParameterTypes()[0];
+        Type taken = MethodSignature.ofEachMessage(annotated);
         Class<?> raw = GenericTypes.raw(taken);
         Member member =
                 new Member(
@@ -69,7 +74,8 @@ final class Competitors {
                         GenericTypes.canonical(
                                 raw == Delivery.class || raw == Message.class
                                         ? MethodSignature.argument(taken)
-                                        : taken));
+                                        : taken),
+                        annotated.isAnnotationPresent(MpregBatch.class));
         for (Source source : sources(annotated)) {
             all.computeIfAbsent(source, none -> new TreeSet<>(Comparator.comparing(Member::place)))
                     .add(member);
@@ -123,6 +129,7 @@ final class Competitors {
                 .filter(
                         group ->
                                 group.source().queue().isEmpty()
+                                        || group.hasBatches()
                                         || cases.common(group.types()).isEmpty())
                 .map(
                         group ->
@@ -138,9 +145,11 @@ final class Competitors {
         if (group.source().queue().isEmpty()) {
             return "give each its own group or name, or take a sealed type in one method";
         }
-        return (cases.rules().isEmpty()
-                        ? "take a sealed type that your codec reads in one method"
-                        : "make the types cases of one sealed interface")
+        return (group.hasBatches()
+                        ? "take a list of a sealed type in one method"
+                        : cases.rules().isEmpty()
+                                ? "take a sealed type that your codec reads in one method"
+                                : "make the types cases of one sealed interface")
                 + ", or give each its own queue or an @MpregSelector";
     }
 }

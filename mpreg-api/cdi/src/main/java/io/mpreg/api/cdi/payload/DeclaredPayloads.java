@@ -17,6 +17,7 @@ import io.mpreg.api.codec.mapping.PayloadProblem;
 import io.mpreg.api.codec.mapping.TypeGraph;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.MpregBatch;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.MpregService;
@@ -81,7 +82,12 @@ public final class DeclaredPayloads {
             for (Class<? extends Annotation> kind :
                     List.of(MpregFunction.class, MpregSubscribe.class, MpregConsumer.class)) {
                 if (annotated.isAnnotationPresent(kind)) {
-                    parameters(kind, method, true);
+                    parameters(
+                            kind,
+                            method,
+                            true,
+                            kind == MpregConsumer.class
+                                    && annotated.isAnnotationPresent(MpregBatch.class));
                 }
             }
             if (annotated.isAnnotationPresent(MpregFunction.class)) {
@@ -107,7 +113,7 @@ public final class DeclaredPayloads {
         if (point.getQualifiers().stream().anyMatch(MpregService.class::isInstance)) {
             for (Method method : raw.getMethods()) {
                 if (Modifier.isAbstract(method.getModifiers())) {
-                    parameters(MpregService.class, method, false);
+                    parameters(MpregService.class, method, false, false);
                     result(MpregService.class, method, true);
                 }
             }
@@ -132,9 +138,11 @@ public final class DeclaredPayloads {
         queue.ifPresent(name -> ends.sender(name, place, type));
     }
 
-    private void parameters(Class<? extends Annotation> kind, Method method, boolean read) {
+    private void parameters(
+            Class<? extends Annotation> kind, Method method, boolean read, boolean batches) {
         for (Parameter parameter : method.getParameters()) {
-            Type type = parameter.getParameterizedType();
+            Type declared = parameter.getParameterizedType();
+            Type type = batches ? MethodSignature.argument(declared) : declared;
             // The named arguments that a map receives are converted one by one.
             boolean named =
                     kind == MpregFunction.class

@@ -60,7 +60,11 @@ final class QueueEnds {
         for (Competitors.Group group : receivers.groups()) {
             List<Competitors.Member> consumers =
                     cases.common(group.types())
-                            .map(type -> List.of(new Competitors.Member(group.places(), type)))
+                            .map(
+                                    type ->
+                                            List.of(
+                                                    new Competitors.Member(
+                                                            group.places(), type, false)))
                             .orElse(group.members());
             for (Sender sender : sendersOf(group)) {
                 for (Competitors.Member consumer : consumers) {

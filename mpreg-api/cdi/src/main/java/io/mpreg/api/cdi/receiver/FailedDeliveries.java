@@ -36,6 +36,7 @@ public final class FailedDeliveries {
 
     private final FailureRule rule;
     private volatile boolean postponing;
+    private volatile Duration lastPause = Duration.ZERO;
 
     public FailedDeliveries(
             Receiver receiver,
@@ -61,6 +62,11 @@ public final class FailedDeliveries {
     /** Returns whether deliveries are being given back, because the method cannot work. */
     public boolean isPostponing() {
         return postponing;
+    }
+
+    /** Returns the time for which the last of those deliveries waits. */
+    public Duration lastPause() {
+        return lastPause;
     }
 
     /** Settles a delivery for which the method has failed. */
@@ -116,6 +122,7 @@ public final class FailedDeliveries {
             refuse(delivery, Refusal.postpone(pause, cause));
             return;
         }
+        lastPause = pause;
         if (!running.enter()) {
             refuse(delivery, Refusal.release());
             return;

@@ -5,6 +5,7 @@ import io.mpreg.api.cdi.config.KnownKeys;
 import io.mpreg.api.cdi.definition.AnnotationInstance;
 import io.mpreg.api.cdi.definition.Annotations;
 import io.mpreg.api.config.Configuration;
+import io.mpreg.api.queue.MpregBatch;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.queue.MpregThrottle;
@@ -51,6 +52,7 @@ final class Overrides {
                                     "maxRunTime"),
                     MpregThrottle.class, List.of("ratePerSecond", "maxInFlight"),
                     MpregReplicas.class, List.of("value"),
+                    MpregBatch.class, List.of("value"),
                     MpregFunction.class, List.of("concurrency", "cacheFor"));
 
     private final Map<Class<?>, Set<String>> keysByClass = new HashMap<>();
@@ -77,6 +79,9 @@ final class Overrides {
                             AnnotationInstance.of(MpregThrottle.class, Map.of()),
                             AnnotationInstance.of(MpregReplicas.class, Map.of("value", 1)))
                     .forEach(one -> override.accept(CONSUMER + consumer.queue() + ".", one));
+            if (present.get(MpregBatch.class) instanceof MpregBatch batch) {
+                override.accept(CONSUMER + consumer.queue() + ".", batch);
+            }
         }
         if (present.get(MpregFunction.class) instanceof MpregFunction function) {
             override.accept(FUNCTION + function.value() + ".", function);
@@ -94,7 +99,9 @@ final class Overrides {
                     prefix
                             + (annotation instanceof MpregReplicas
                                     ? "replicas"
-                                    : SettingName.ofKey(member));
+                                    : annotation instanceof MpregBatch
+                                            ? "batch"
+                                            : SettingName.ofKey(member));
             known.add(key);
             Optional<String> set =
                     configuration
@@ -108,7 +115,9 @@ final class Overrides {
                                 key,
                                 set.get(),
                                 declared,
-                                annotation instanceof MpregConsumer && member.equals("concurrency")
+                                annotation instanceof MpregBatch
+                                                || (annotation instanceof MpregConsumer
+                                                        && member.equals("concurrency"))
                                         ? 1
                                         : 0));
                 LOG.log(

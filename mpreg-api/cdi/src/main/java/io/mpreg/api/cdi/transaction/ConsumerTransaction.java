@@ -17,6 +17,7 @@ import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -198,6 +199,27 @@ public final class ConsumerTransaction {
                     LogText.of(e));
         }
         return transacted.reject();
+    }
+
+    /**
+     * Runs the call for a batch in a new transaction. It fails like the call for a delivery.
+     *
+     * @return false if it has rolled back, because the inbox has one of the messages or the method
+     *     has rejected one
+     */
+    public boolean run(TransactedBatch batch, String group, Duration timeout, Callable<?> body)
+            throws Exception {
+        List<InboxKey> keys =
+                batch.deliveries().stream().map(one -> InboxKey.of(one, group)).toList();
+        return transact(
+                        timeout,
+                        () -> transactions.outbox().map(box -> box.claimAll(keys)).orElse(true),
+                        () -> {
+                            body.call();
+                            return batch.finish();
+                        },
+                        () -> hasClaim(keys.get(0)))
+                && batch.finish();
     }
 
     /**

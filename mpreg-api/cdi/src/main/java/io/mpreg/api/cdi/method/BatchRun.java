@@ -1,0 +1,316 @@
+package io.mpreg.api.cdi.method;
+
+import io.mpreg.api.Correlation;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.cdi.receiver.FailedDeliveries;
+import io.mpreg.api.cdi.transaction.InboxShare;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.Identity;
+import io.mpreg.api.spi.Outage;
+import io.mpreg.api.spi.RootCause;
+import io.mpreg.api.spi.TraceScope;
+import io.mpreg.client.DeliveryLeases;
+import io.mpreg.concurrent.Futures;
+import io.mpreg.wire.rpc.SignalIds;
+import io.mpreg.wire.text.LogText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls for the deliveries of one take, one after another and in their order. Usually that is a
+ * single call. A message runs alone if it has failed before, or if its batch has; messages of
+ * different users do not share a call of a method that runs as their sender.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class BatchRun {
+
+    private static final System.Logger LOG = System.getLogger(BatchRun.class.getName());
+
+    private final Terms terms;
+    private final ConsumerCalls calls;
+    private final Consumer<Duration> whenOver;
+    private final Deque<Part> parts = new ConcurrentLinkedDeque<>();
+    private final AtomicBoolean over = new AtomicBoolean();
+
+    /** What all runs of a method share. */
+    static final class Terms {
+        private static final int MAX_SUSPECTS = 16 * 1024;
+
+        private final ConsumerCalls calls;
+        private final ConsumerMethod.Batch list;
+        private final ConsumerSpec spec;
+        private final SignalIds signalIds;
+
+        /**
+         * The messages that return without a failed attempt, and must run alone. Guarded by this.
+         */
+        private final Set<Ulid> suspects = new LinkedHashSet<>();
+
+        Terms(ConsumerCalls calls, ConsumerMethod.Batch list, ConsumerSpec spec) {
+            this.calls = calls;
+            this.list = list;
+            this.spec = spec;
+            this.signalIds = SignalIds.of(calls.node().application().settings().edition(), spec);
+        }
+
+        ConsumerMethod.Batch list() {
+            return list;
+        }
+
+        private synchronized void suspect(Delivery<?> delivery) {
+            if (suspects.add(delivery.messageId()) && suspects.size() > MAX_SUSPECTS) {
+                suspects.remove(suspects.iterator().next());
+            }
+        }
+
+        /** Returns the user with whose other messages a delivery may share a call, if it may. */
+        private synchronized Optional<Identity> company(Delivery<?> delivery) {
+            if (suspects.remove(delivery.messageId()) || delivery.attempt() > 1) {
+                return Optional.empty();
+            }
+            try {
+                return Optional.of(
+                        calls.method().guard().admit(delivery.headers(), calls.node().callers()));
+            } catch (RuntimeException reportedByItsOwnCall) {
+                return Optional.empty();
+            }
+        }
+    }
+
+    private record Held(Delivery<Object> delivery, DeliveryLeases.Lease lease) {
+
+        /** Ends the lease, and returns false if the message has left or run before. */
+        boolean stopWaiting() {
+            boolean waited = lease.start();
+            if (waited) {
+                lease.end();
+            }
+            return waited;
+        }
+
+        void giveBack() {
+            if (stopWaiting()) {
+                FailedDeliveries.logFailure(delivery.nack(Refusal.release()));
+            }
+        }
+    }
+
+    /**
+     * The messages of one call.
+     *
+     * @param sender empty for a message that runs alone
+     */
+    private record Part(List<Held> messages, Optional<Identity> sender) {}
+
+    /**
+     * Leases the deliveries.
+     *
+     * @param whenOver gets the pause before the next take, when the run has given up its place
+     */
+    BatchRun(Terms terms, List<Delivery<Object>> deliveries, Consumer<Duration> whenOver) {
+        this.terms = terms;
+        this.calls = terms.calls;
+        this.whenOver = whenOver;
+        for (Delivery<Object> delivery : deliveries) {
+            calls.node().host().consumerTook(terms.spec, delivery);
+            Optional<Identity> sender = terms.company(delivery);
+            Part last = parts.peekLast();
+            if (last == null || sender.isEmpty() || !sender.equals(last.sender())) {
+                last = new Part(new ArrayList<>(), sender);
+                parts.add(last);
+            }
+            last.messages().add(hold(delivery));
+        }
+    }
+
+    private Held hold(Delivery<Object> delivery) {
+        return new Held(delivery, calls.leases().open(delivery));
+    }
+
+    /** Makes the next call on a thread of the application, or ends the run. */
+    void start() {
+        if (parts.isEmpty() || over.get()) {
+            end(Duration.ZERO);
+        } else {
+            calls.node().executeSoon(this::call);
+        }
+    }
+
+    @SuppressWarnings("try") // the place only needs closing
+    private void call() {
+        Part part = parts.poll();
+        if (part == null) {
+            end(Duration.ZERO);
+            return;
+        }
+        try (InboxShare.Place place = calls.awaitDatabase()) {
+            if (part.messages().size() == 1) {
+                callAlone(part.messages().get(0));
+            } else {
+                callTogether(part);
+            }
+        } catch (RuntimeException | Error e) {
+            LOG.log(System.Logger.Level.WARNING, "a delivery was not settled and will time out", e);
+            part.messages().forEach(held -> held.lease().end());
+            end(Duration.ZERO);
+        }
+    }
+
+    private void callAlone(Held held) {
+        Delivery<Object> delivery = held.delivery();
+        Call call = new Call();
+        if (!held.lease().start(call::overdue)) {
+            start();
+            return;
+        }
+        Object id = delivery.headers().correlationId().orElseGet(delivery.messageId()::toString);
+        Object before = Correlation.enter(TraceScope.ofMessage(id, delivery.headers()));
+        SignalIds.Call signals = terms.signalIds.enter(delivery.messageId());
+        try {
+            calls.process(
+                    delivery,
+                    () -> {
+                        held.lease().end();
+                        afterOne(delivery);
+                    });
+        } finally {
+            SignalIds.leave(signals);
+            Correlation.leave(before);
+            call.returned();
+        }
+    }
+
+    private void afterOne(Delivery<Object> delivery) {
+        if (calls.failed().isPostponing()) {
+            // The others wait at their queue while the method cannot work, and so keep their order.
+            end(calls.failed().lastPause());
+            return;
+        }
+        if (calls.receiver().hasFailed()) {
+            // It waits without an attempt, such as for a lock, and would spoil each later batch.
+            terms.suspect(delivery);
+        }
+        start();
+    }
+
+    /* The leases begin anew and are not started, because the time-out of a delivery costs an attempt. */
+    private void callTogether(Part part) {
+        List<Held> messages = new ArrayList<>(part.messages().size());
+        for (Held held : part.messages()) {
+            if (held.stopWaiting()) {
+                messages.add(hold(held.delivery()));
+            }
+        }
+        if (messages.isEmpty()) {
+            start();
+            return;
+        }
+        List<Delivery<Object>> deliveries = messages.stream().map(Held::delivery).toList();
+        Call call = new Call();
+        Runnable cancelTimer = afterRunTime(() -> overdue(messages, call));
+        SignalIds.Call signals = terms.signalIds.enterBatch();
+        try {
+            calls.processTogether(deliveries, part.sender().orElseThrow(), terms.list)
+                    .whenComplete(
+                            (settled, failure) -> {
+                                cancelTimer.run();
+                                afterSeveral(messages, Boolean.TRUE.equals(settled), failure);
+                            });
+        } finally {
+            SignalIds.leave(signals);
+            call.returned();
+        }
+    }
+
+    private Runnable afterRunTime(Runnable action) {
+        try {
+            return calls.node().application().threads().after(calls.maxRunTime(), action);
+        } catch (RejectedExecutionException stopping) {
+            return () -> {};
+        }
+    }
+
+    private void afterSeveral(List<Held> messages, boolean settled, @Nullable Throwable failure) {
+        if (settled) {
+            messages.forEach(held -> held.lease().end());
+        } else {
+            for (int i = messages.size() - 1; i >= 0; i--) {
+                parts.addFirst(new Part(List.of(messages.get(i)), Optional.empty()));
+            }
+        }
+        // The calls of single messages report an outage.
+        if (failure != null && Outage.of(failure) == Outage.NONE && !calls.running().isStopping()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} has failed for a batch of {1}, so each message runs alone: {2}",
+                    calls.receiver().name(),
+                    messages.size(),
+                    LogText.message(RootCause.describe(Futures.unwrap(failure))));
+        }
+        start();
+    }
+
+    private void overdue(List<Held> messages, Call call) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "{0}: {1} still runs after {2} for a batch of {3}. The messages return to their queue, and then run alone. If the method needs longer, lower the size of its batches or raise its maxRunTime",
+                ErrorCode.TIMED_OUT.id(),
+                calls.receiver().name(),
+                calls.maxRunTime(),
+                messages.size());
+        for (Held held : messages) {
+            terms.suspect(held.delivery());
+            held.giveBack();
+        }
+        call.overdue();
+    }
+
+    /** Gives back the messages that have not run, and frees the place once. */
+    private void end(Duration pause) {
+        for (Part part = parts.poll(); part != null; part = parts.poll()) {
+            part.messages().forEach(Held::giveBack);
+        }
+        if (over.compareAndSet(false, true)) {
+            whenOver.accept(pause);
+        }
+    }
+
+    /**
+     * One call. An overdue one must not keep its place, unless its thread is still in a method that
+     * allows no second.
+     */
+    private final class Call {
+        private volatile boolean returned;
+        private volatile boolean overdue;
+
+        void returned() {
+            returned = true;
+            check();
+        }
+
+        void overdue() {
+            overdue = true;
+            check();
+        }
+
+        private void check() {
+            if (overdue && (returned || calls.concurrency() > 1)) {
+                end(Duration.ZERO);
+            }
+        }
+    }
+}
