@@ -57,7 +57,8 @@ class PayloadPropertyTest {
                 JsonbCodec standard = new JsonbCodec();
                 JsonbCodec one = new JsonbCodec(settings(random));
                 JsonbCodec other = new JsonbCodec(settings(random))) {
-            for (ValueCodec codec : List.of(new Plain(), standard, one, other)) {
+            for (ValueCodec codec :
+                    List.of(new Plain(true), new Plain(false), standard, one, other)) {
                 try (LogLines log = new LogLines("io.mpreg.api.codec")) {
                     for (Field declared : loader.loadClass("generated.Types").getFields()) {
                         for (int i = 0; i < VALUES; i++) {
@@ -71,7 +72,19 @@ class PayloadPropertyTest {
 
     /** The plain codec, without the warnings that other tests have used up. */
     private static final class Plain extends JsonCodec {
-        private final PlainRules rules = new PlainRules();
+        private final boolean strict;
+        private final PlainRules rules;
+
+        Plain(boolean strict) {
+            this.strict = strict;
+            this.rules =
+                    new PlainRules() {
+                        @Override
+                        protected boolean keepsMembers(Class<?> iterable) {
+                            return strict;
+                        }
+                    };
+        }
 
         @Override
         protected byte[] write(Object value) {
@@ -85,7 +98,7 @@ class PayloadPropertyTest {
 
         @Override
         public String toString() {
-            return "plain codec";
+            return strict ? "plain codec of edition 0.5" : "plain codec";
         }
     }
 
@@ -119,6 +132,13 @@ class PayloadPropertyTest {
         try {
             arrived = GeneratedValue.describe(codec.decode(json, type));
         } catch (MpregException e) {
+            // Before edition 0.5, an Iterable with further members is written as its items.
+            String unread = String.valueOf(e.getMessage()).replaceAll(".* is needed for ", "");
+            if (codec instanceof Plain plain
+                    && !plain.strict
+                    && !log.with(unread + " is written as its items").isEmpty()) {
+                return;
+            }
             throw new AssertionError(about, e);
         }
         if (sent.losses().isEmpty()) {
