@@ -46,7 +46,7 @@ final class BatchRun {
     private final Deque<Part> parts = new ConcurrentLinkedDeque<>();
     private final AtomicBoolean over = new AtomicBoolean();
 
-    /** What all runs of a method share. */
+    /** The settings and the state that all runs of a method share. */
     static final class Terms {
         private static final int MAX_SUSPECTS = 16 * 1024;
 
@@ -143,7 +143,7 @@ final class BatchRun {
 
     /** Makes the next call on a thread of the application, or ends the run. */
     void start() {
-        if (parts.isEmpty() || over.get()) {
+        if (parts.isEmpty() || over.get() || calls.running().isStopping()) {
             end(Duration.ZERO);
         } else {
             calls.node().executeSoon(this::call);
