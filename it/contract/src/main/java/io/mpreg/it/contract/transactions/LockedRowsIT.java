@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The locked sample of the manual loses no update with JPA's defaults at REPEATABLE READ. Two
- * applications stand for two servers, because each has its own cache of entities.
+ * applications stand for two servers, because each has its own cache of entities. WildFly has no
+ * such cache, and turns that level in a web.xml into READ COMMITTED.
  */
 @Tag("external")
 public class LockedRowsIT extends NodeFixture {
@@ -99,7 +100,13 @@ public class LockedRowsIT extends NodeFixture {
         south.get("joined?id=" + id);
         south.get("joined?id=" + id);
 
-        assertThat(snapshotWarnings()).singleElement().asString().contains("CachingDepot.count");
+        assertThat(snapshotWarnings())
+                .hasSize(isLiberty() ? 1 : 0)
+                .allMatch(line -> line.contains("CachingDepot.count"));
+    }
+
+    private static boolean isLiberty() throws IOException {
+        return serverLog().anyMatch(line -> line.contains("CWWKE0001I"));
     }
 
     private List<String> snapshotWarnings() throws IOException {
@@ -108,10 +115,8 @@ public class LockedRowsIT extends NodeFixture {
 
     @Test
     void aPlainReadGetsAWarningWhereEntitiesAreCached() throws IOException {
-        boolean eclipseLink = serverLog().anyMatch(line -> line.contains("CWWKE0001I"));
-
         assertThat(serverLog().filter(line -> line.contains("does not protect the entities")))
-                .hasSize(eclipseLink ? 1 : 0)
+                .hasSize(isLiberty() ? 1 : 0)
                 .allMatch(line -> line.contains("CachingDepot.count") && !line.contains(".Depot."));
     }
 }

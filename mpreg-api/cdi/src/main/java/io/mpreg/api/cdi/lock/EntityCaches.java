@@ -46,7 +46,7 @@ final class EntityCaches {
             ClassLoader loader =
                     Objects.requireNonNullElse(bean.getClassLoader(), Application.contextLoader());
             List<String> units = known.computeIfAbsent(loader, EntityCaches::cachingUnits);
-            if (!units.isEmpty() && !LockingReads.byJpa(bean)) {
+            if (!units.isEmpty() && !LockingReads.byJpa(method)) {
                 units.forEach(
                         unit ->
                                 byUnit.computeIfAbsent(unit, none -> new TreeSet<>())

@@ -1,37 +1,21 @@
 package io.mpreg.api.cdi.lock;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.lang.reflect.Method;
 import java.util.regex.Pattern;
 
-/**
- * The signs that a bean reads rows with a lock, so that it needs no warning. A class file has each
- * constant and text that its code uses.
- */
+/** The signs that a locked method reads rows with a lock, so that it needs no warning. */
 final class LockingReads {
 
-    private static final Pattern OF_JPA = Pattern.compile("PESSIMISTIC_");
-    private static final Pattern ANY = Pattern.compile("PESSIMISTIC_|(?i:FOR\\s+UPDATE)");
+    private static final Pattern OF_JPA = Pattern.compile("LockModeType\\.PESSIMISTIC_");
+    private static final Pattern ANY = Pattern.compile(OF_JPA + "|(?i:FOR\\s+UPDATE)");
 
     private LockingReads() {}
 
-    static boolean byJpa(Class<?> bean) {
-        return has(bean, OF_JPA);
+    static boolean byJpa(Method locked) {
+        return MethodConstants.of(locked).stream().anyMatch(OF_JPA.asPredicate());
     }
 
-    static boolean byJpaOrSql(Class<?> bean) {
-        return has(bean, ANY);
-    }
-
-    private static boolean has(Class<?> bean, Pattern sign) {
-        try (InputStream file =
-                bean.getResourceAsStream("/" + bean.getName().replace('.', '/') + ".class")) {
-            return file != null
-                    && sign.matcher(new String(file.readAllBytes(), StandardCharsets.ISO_8859_1))
-                            .find();
-        } catch (IOException unknown) {
-            return false;
-        }
+    static boolean byJpaOrSql(Method locked) {
+        return MethodConstants.of(locked).stream().anyMatch(ANY.asPredicate());
     }
 }

@@ -43,7 +43,7 @@ final class OldSnapshots {
         if (transactions.mayOverwriteFromSnapshot()
                 && judged.add(locked)
                 && RECEIVERS.stream().noneMatch(locked::isAnnotationPresent)
-                && !LockingReads.byJpaOrSql(locked.getDeclaringClass())) {
+                && !LockingReads.byJpaOrSql(locked)) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "@MpregLocked on {0} takes its lock within a transaction at REPEATABLE READ. If that has read anything before, the method sees old rows, and an update is lost. Read them with LockModeType.PESSIMISTIC_WRITE or FOR UPDATE, or use READ COMMITTED (docs/how-to/locks.md)",
