@@ -39,7 +39,7 @@ final class Shapes {
     private JsonShape of(Type type, Converter.Lookup member) {
         Converter converter = rules.converter(type, member, false);
         if (converter != null) {
-            return converter.step() instanceof DateReading ? ANY_SINGLE : ANY;
+            return readsSingle(converter) ? ANY_SINGLE : ANY;
         }
         Class<?> raw = GenericTypes.raw(type);
         return switch (rules.model(raw).kind()) {
@@ -52,6 +52,12 @@ final class Shapes {
             case OBJECT -> known.computeIfAbsent(type, Fields::new);
             default -> ANY;
         };
+    }
+
+    /* An application's deserializer may want an array. An adapter gets the value of its target. */
+    private boolean readsSingle(Converter converter) {
+        Type target = converter.target();
+        return converter.step() instanceof DateReading || (target != null && of(target).isSingle());
     }
 
     /** A value that is no list. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import jakarta.json.bind.adapter.JsonbAdapter;
 import jakarta.json.bind.annotation.JsonbDateFormat;
+import jakarta.json.bind.annotation.JsonbTypeAdapter;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.List;
@@ -26,7 +28,25 @@ public class ListsAsOneValueTest {
 
     public record Order(int number) {}
 
+    @JsonbTypeAdapter(CodeAsText.class)
+    public record Code(String text) {}
+
+    public static class CodeAsText implements JsonbAdapter<Code, String> {
+        @Override
+        public String adaptToJson(Code code) {
+            return code.text();
+        }
+
+        @Override
+        public Code adaptFromJson(String text) {
+            return new Code(text);
+        }
+    }
+
     public static class Basket {
+        public Code code = new Code("");
+        public List<Code> codes = List.of();
+
         public String owner = "";
         public Order order = new Order(0);
         public List<Integer> counts = List.of();
@@ -59,6 +79,8 @@ public class ListsAsOneValueTest {
                 Arguments.of(Basket.class, "{\"order\":%s}", "{\"number\":1}"),
                 Arguments.of(Basket.class, "{\"counts\":[%s]}", "1"),
                 Arguments.of(Basket.class, "{\"due\":%s}", DAY),
+                Arguments.of(Basket.class, "{\"code\":%s}", "\"a\""),
+                Arguments.of(Basket.class, "{\"codes\":[%s]}", "\"a\""),
                 Arguments.of(Mapped.class, "{\"due\":%s}", DAY));
     }
 
