@@ -5,6 +5,7 @@ import io.mpreg.bench.beans.BeansWorkload;
 import io.mpreg.bench.cache.CacheWorkload;
 import io.mpreg.bench.cache.ClusterCacheWorkload;
 import io.mpreg.bench.cluster.ClusterWorkload;
+import io.mpreg.bench.database.DatabaseWorkload;
 import io.mpreg.bench.federation.FederationWorkload;
 import io.mpreg.bench.footprint.FootprintWorkload;
 import io.mpreg.bench.gate.GateWorkload;
@@ -60,6 +61,10 @@ public final class Workloads {
     /** The measurements and then the checks, in the order in which {@code all} runs them. */
     public static final List<WorkloadSpec> ALL =
             List.of(
+                    WorkloadSpec.of("database", DatabaseWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .beside("db-scheduler floor dbos")
+                            .takes("rounds seconds warm-up nodes parts senders port mpreg.*"),
                     WorkloadSpec.of("beans", BeansWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .beside("hazelcast infinispan vertx broker")

@@ -57,14 +57,14 @@ final class BeanRounds {
     }
 
     private final BeanServers servers;
-    private final List<BeanProbe> probes;
+    private final Map<Subject, BeanProbe> probes;
     private final Map<Subject, PeerFacts> peers;
     private final Plan plan;
     private final Lines lines;
 
     BeanRounds(
             BeanServers servers,
-            List<BeanProbe> probes,
+            Map<Subject, BeanProbe> probes,
             Map<Subject, PeerFacts> peers,
             Plan plan,
             Lines lines) {
@@ -103,9 +103,10 @@ final class BeanRounds {
             int senders = round < WARM_UP_ROUNDS - 2 ? 1 : plan.senders();
             for (Part part : plan.parts()) {
                 StringBuilder said = new StringBuilder("warming up " + part.label());
-                for (BeanProbe probe : having(part)) {
-                    double rate = probe.peak(part, senders, plan.warmUpMs() / WARM_UP_ROUNDS);
-                    said.append(", %s %.0f".formatted(probe.subject().label(), rate));
+                for (Subject subject : having(part)) {
+                    double rate =
+                            probe(subject).peak(part, senders, plan.warmUpMs() / WARM_UP_ROUNDS);
+                    said.append(", %s %.0f".formatted(subject.label(), rate));
                 }
                 lines.progress(said.toString());
             }
@@ -124,13 +125,13 @@ final class BeanRounds {
     /** Measures MPREG beside its first peer, if it has one, at half the lower of their peaks. */
     private void tails(Part part, Map<Subject, List<Series>> peaks)
             throws IOException, InterruptedException {
-        List<BeanProbe> pair = having(part).stream().limit(2).toList();
+        List<Subject> pair = having(part).stream().limit(2).toList();
         long half =
                 Math.round(
                         pair.stream()
                                         .mapToDouble(
-                                                probe ->
-                                                        requireNonNull(peaks.get(probe.subject()))
+                                                subject ->
+                                                        requireNonNull(peaks.get(subject))
                                                                 .get(0)
                                                                 .median())
                                         .min()
@@ -141,7 +142,7 @@ final class BeanRounds {
         Measurement tail =
                 probe -> probe.tail(part, plan.senders(), (double) Math.max(1, rate), ms);
         Map<String, Object> settings = settings(plan.senders());
-        settings.put("beside", pair.size() == 1 ? "none" : pair.get(1).subject().label());
+        settings.put("beside", pair.size() == 1 ? "none" : pair.get(1).label());
         Map<Subject, List<Series>> latencies = takeTurns(pair, tail);
         lines.result(part.label() + "_tail_rate_per_s", Series.of(rate), settings);
         for (int i = 0; i < Latencies.PERCENTILES.size(); i++) {
@@ -154,20 +155,24 @@ final class BeanRounds {
         }
     }
 
-    private List<BeanProbe> having(Part part) {
-        return probes.stream().filter(probe -> probe.subject().has(part)).toList();
+    private List<Subject> having(Part part) {
+        return probes.keySet().stream().filter(subject -> subject.has(part)).toList();
     }
 
-    private Map<Subject, List<Series>> takeTurns(List<BeanProbe> some, Measurement measurement)
+    private BeanProbe probe(Subject subject) {
+        return requireNonNull(probes.get(subject));
+    }
+
+    private Map<Subject, List<Series>> takeTurns(List<Subject> some, Measurement measurement)
             throws IOException, InterruptedException {
         Map<Subject, List<Series>> all = new EnumMap<>(Subject.class);
-        List<BeanProbe> order = new ArrayList<>(some);
+        List<Subject> order = new ArrayList<>(some);
         for (int round = 0; round < plan.rounds(); round++) {
-            for (BeanProbe probe : order) {
-                double[] values = measurement.take(probe);
+            for (Subject subject : order) {
+                double[] values = measurement.take(probe(subject));
                 List<Series> metrics =
                         all.computeIfAbsent(
-                                probe.subject(),
+                                subject,
                                 first ->
                                         Stream.generate(Series::new).limit(values.length).toList());
                 for (int i = 0; i < values.length; i++) {

@@ -4,14 +4,11 @@ import io.mpreg.bench.Options;
 import io.mpreg.bench.WebArchive;
 import io.mpreg.bench.beans.app.ArrivedOrders;
 import io.mpreg.bench.beans.app.Part;
-import io.mpreg.bench.beans.app.mpreg.OrderBook;
 import io.mpreg.bench.peer.PeerLibrary;
 import io.mpreg.bench.peer.PeerNetwork;
 import io.mpreg.bench.queue.RawForce;
-import io.mpreg.bench.report.Latencies;
 import io.mpreg.bench.server.Application;
 import io.mpreg.bench.server.ClusterSpecs;
-import io.mpreg.bench.server.Database;
 import io.mpreg.bench.server.Diagnostics;
 import io.mpreg.bench.server.NodeProbe;
 import io.mpreg.bench.server.NodeSpec;
@@ -19,7 +16,6 @@ import io.mpreg.bench.server.RunningNode;
 import io.mpreg.bench.server.ServerSetup;
 import io.mpreg.bench.server.Servers;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,39 +33,23 @@ final class BeanServers implements AutoCloseable {
     private static final int BROKER_OFFSET = 400;
 
     private final Path root;
-    private final Site site;
     private final Servers servers;
     private final List<Subject> subjects;
     private final List<NodeSpec> specs;
     private final List<RunningNode> running = new ArrayList<>();
 
-    /**
-     * The surroundings of the application.
-     *
-     * @param environment further variables of the servers' processes
-     */
-    record Site(
-            int nodes,
-            Map<String, String> keys,
-            Optional<Database> database,
-            Map<String, String> environment) {
-        static final Site PLAIN = new Site(2, Map.of(), Optional.empty(), Map.of());
-    }
-
-    BeanServers(Path root, Options options, List<Subject> subjects, Site site) throws IOException {
-        this.site = site;
+    BeanServers(Path root, Options options, List<Subject> subjects) throws IOException {
         this.root = root;
-        this.servers = new Servers(root, site.environment());
+        this.servers = new Servers(root);
         this.subjects = subjects;
         Map<String, String> keys = new HashMap<>(options.settings());
         keys.keySet().removeIf(key -> !key.startsWith("mpreg."));
-        site.keys().forEach(keys::putIfAbsent);
         this.specs =
                 ClusterSpecs.of(
                         servers,
                         "beans",
                         options.choice("on", "liberty", "wildfly"),
-                        site.nodes(),
+                        2,
                         options.number("port", PORT),
                         keys,
                         Set.of(Application.MPREG));
@@ -92,10 +72,10 @@ final class BeanServers implements AutoCloseable {
                         RawForce.nanos(folder));
         for (NodeSpec spec : specs) {
             boolean receiver = spec.equals(receiver());
-            Path war = archive(receiver, broker).writeTo(folder.resolve("beans.war"));
+            Path war = archive(receiver, broker).writeTo(folder.resolve(BeanProbe.WAR));
             servers.install(
                     spec,
-                    new ServerSetup(site.database(), List.of(war), ServerSetup.Profile.STANDARD));
+                    new ServerSetup(Optional.empty(), List.of(war), ServerSetup.Profile.STANDARD));
             if (subjects.contains(Subject.BROKER)) {
                 servers.configure(spec, broker.write(receiver, folder));
             }
@@ -104,7 +84,6 @@ final class BeanServers implements AutoCloseable {
         List<String> common =
                 List.of(
                         "-Xms512m",
-                        "-D" + OrderBook.DATA_SOURCE + "=" + Database.JNDI_NAME,
                         "-D" + ArrivedOrders.FILE + "=" + folder.resolve("arrivals"),
                         "-Dbench.broker.factory=" + broker.factory(),
                         "-Dbench.infinispan.config="
@@ -121,7 +100,7 @@ final class BeanServers implements AutoCloseable {
     /** Packs the application. All nodes get the same classes, and only one has the receivers on. */
     private WebArchive archive(boolean receiver, BrokerConfiguration broker)
             throws IOException, InterruptedException {
-        WebArchive war = new WebArchive().typesOf(root, PACKAGE).type(Latencies.class.getName());
+        WebArchive war = BeanProbe.archive(root);
         for (Subject subject : subjects) {
             war.typesOf(root, PACKAGE + "." + subject.label());
             if (subject.isLibrary()) {
@@ -131,26 +110,17 @@ final class BeanServers implements AutoCloseable {
         if (receiver && subjects.contains(Subject.BROKER)) {
             war.text("ejb-jar.xml", broker.descriptor(PACKAGE + ".broker.OrderListener"));
         }
-        // The peers use sun.misc.Unsafe and the JVM's own management beans.
-        String structure = "jboss-deployment-structure.xml";
-        String modules = "<module name=\"jdk.unsupported\"/><module name=\"jdk.management\"/>";
         return war.text(
-                        structure,
-                        Files.readString(
-                                        root.resolve(
-                                                "it/sample/src/main/webapp/WEB-INF/" + structure))
-                                .replace("</dependencies>", modules + "</dependencies>"))
-                .text(
-                        "beans.xml",
-                        """
+                "beans.xml",
+                """
                         <beans xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">%s</beans>
                         """
-                                .formatted(
-                                        receiver
-                                                ? ""
-                                                : "<scan><exclude name=\""
-                                                        + PACKAGE
-                                                        + ".mpreg.Receivers\"/></scan>"));
+                        .formatted(
+                                receiver
+                                        ? ""
+                                        : "<scan><exclude name=\""
+                                                + PACKAGE
+                                                + ".mpreg.Receivers\"/></scan>"));
     }
 
     /*

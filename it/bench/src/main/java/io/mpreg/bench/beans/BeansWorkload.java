@@ -35,23 +35,16 @@ public final class BeansWorkload implements Workload {
                         "call",
                         "cached",
                         "codec",
-                        "production",
                         "blocking",
                         "computing",
                         "distant");
-        BeanRounds.Plan plan =
-                BeanRounds.Plan.of(
-                        options,
-                        parts.stream().filter(part -> !part.equals("production")).toList());
+        BeanRounds.Plan plan = BeanRounds.Plan.of(options, parts);
         if (!plan.parts().isEmpty()) {
             compare(plan, options, lines);
         }
         // The others need further servers, for which a quick run has no time unless it names them.
         if (options.quick() && !options.settings().containsKey("parts")) {
             return;
-        }
-        if (parts.contains("production")) {
-            ProductionPart.measure(root, options, lines);
         }
         List<String> own = parts.stream().filter(ConsumerParts.NAMES::contains).toList();
         if (!own.isEmpty()) {
@@ -63,16 +56,16 @@ public final class BeansWorkload implements Workload {
 
     private void compare(BeanRounds.Plan plan, Options options, Lines lines) throws Exception {
         List<Subject> subjects = subjects(options, plan.parts(), lines);
-        try (BeanServers servers =
-                new BeanServers(root, options, subjects, BeanServers.Site.PLAIN)) {
+        try (BeanServers servers = new BeanServers(root, options, subjects)) {
             lines.progress("starting two servers");
             servers.start();
-            List<BeanProbe> probes = new ArrayList<>();
+            Map<Subject, BeanProbe> probes = new EnumMap<>(Subject.class);
             Map<Subject, PeerFacts> peers = new EnumMap<>(Subject.class);
             for (Subject subject : subjects) {
-                BeanProbe probe = new BeanProbe(servers, subject);
+                BeanProbe probe =
+                        new BeanProbe(subject.transport(), servers.sender(), servers.receiver());
                 probe.start();
-                probes.add(probe);
+                probes.put(subject, probe);
                 if (subject != Subject.MPREG) {
                     peers.put(subject, subject.facts(root, servers.sender().product()));
                 }

@@ -34,9 +34,9 @@ enum Subject {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the name of its transport, relative to the application's package. */
+    /** Returns the class name of its transport. */
     String transport() {
-        return label() + "." + transport;
+        return Part.class.getPackageName() + "." + label() + "." + transport;
     }
 
     boolean has(Part part) {

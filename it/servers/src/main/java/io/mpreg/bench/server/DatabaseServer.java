@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.h2.tools.Server;
@@ -21,7 +22,7 @@ public record DatabaseServer(Database database, Optional<Process> script, Closea
             throws IOException, InterruptedException, SQLException {
         return switch (product.toLowerCase(Locale.ROOT)) {
             case "h2" -> h2(port);
-            case "postgresql", "postgres" -> postgresql(root, port);
+            case "postgresql", "postgres" -> postgresql(root, port, Map.of());
             default ->
                     throw new UsageException(
                             "--set database takes h2 or postgresql, not '" + product + "'");
@@ -40,16 +41,18 @@ public record DatabaseServer(Database database, Optional<Process> script, Closea
                 server::stop);
     }
 
-    private static DatabaseServer postgresql(Path root, int port)
+    /** Starts PostgreSQL with further environment variables. */
+    public static DatabaseServer postgresql(Path root, int port, Map<String, String> environment)
             throws IOException, InterruptedException {
-        Process script =
+        ProcessBuilder command =
                 new ProcessBuilder(
                                 root.resolve("it/orders/postgresql").toString(),
                                 Integer.toString(port),
                                 Database.USER,
                                 TestUsers.PASSWORD)
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
+                        .redirectError(ProcessBuilder.Redirect.INHERIT);
+        command.environment().putAll(environment);
+        Process script = command.start();
         String url = script.inputReader().readLine();
         if (url == null) {
             if (script.waitFor() == NOT_INSTALLED) {

@@ -64,6 +64,7 @@ final class WildFlyConfiguration {
                 <datasource jndi-name="java:/%s" pool-name="order-desk">
                   <connection-url>%s</connection-url>
                   <driver>order-desk</driver>
+                  <pool><max-pool-size>${order-desk.pool:20}</max-pool-size></pool>
                   <security user-name="%s" password="%s"/>
                   <validation>
                     <valid-connection-checker class-name="org.jboss.jca.adapters.jdbc.extensions.novendor.JDBC4ValidConnectionChecker"/>

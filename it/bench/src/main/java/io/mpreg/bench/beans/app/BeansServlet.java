@@ -37,7 +37,7 @@ public class BeansServlet extends HttpServlet {
     }
 
     private double[] answer(HttpServletRequest request) throws Exception {
-        String type = BeansServlet.class.getPackageName() + "." + request.getParameter("transport");
+        String type = request.getParameter("transport");
         Transport transport =
                 CDI.current().select(Class.forName(type).asSubclass(Transport.class)).get();
         return switch (request.getPathInfo()) {

@@ -9,9 +9,7 @@ public enum Part {
     CALL,
     CACHED,
     /** An order is written and read back, without a node. */
-    CODEC,
-    /** A replicated queue between two transactions that each write a row. */
-    PRODUCTION;
+    CODEC;
 
     public String label() {
         return name().toLowerCase(Locale.ROOT);
@@ -19,7 +17,7 @@ public enum Part {
 
     /** Returns whether an order counts at the other node, and not when its send returns. */
     public boolean isOneWay() {
-        return this == TOPIC || this == QUEUE || this == PRODUCTION;
+        return this == TOPIC || this == QUEUE;
     }
 
     /** Returns whether an order stays on the thread of its sender. */

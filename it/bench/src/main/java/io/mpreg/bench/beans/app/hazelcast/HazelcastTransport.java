@@ -102,8 +102,7 @@ public class HazelcastTransport implements Transport {
                         ((SerializationServiceSupport) member).getSerializationService();
                 yield codec.<ShopOrder>toObject(codec.toData(order)).number();
             }
-            case QUEUE, PRODUCTION ->
-                    throw new IllegalArgumentException("its queues are not durable");
+            case QUEUE -> throw new IllegalArgumentException("its queues are not durable");
         };
     }
 

@@ -57,7 +57,7 @@ public class InfinispanTransport implements Transport {
         return switch (part) {
             case CALL -> call(order).number();
             case CACHED -> cached(order).number();
-            case TOPIC, QUEUE, CODEC, PRODUCTION ->
+            case TOPIC, QUEUE, CODEC ->
                     throw new IllegalArgumentException("it has no " + part.label());
         };
     }

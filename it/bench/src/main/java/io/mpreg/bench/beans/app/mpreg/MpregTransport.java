@@ -24,12 +24,10 @@ public class MpregTransport implements Transport {
 
     @Inject MpregClient mpreg;
     @Inject Archive archive;
-    @Inject OrderBook book;
 
     @Override
     public boolean isReady() {
         return mpreg.queues().info(QUEUE).isPresent()
-                && mpreg.queues().info(OrderBook.QUEUE).isPresent()
                 && mpreg.rpc().functions(FUNCTION).size() == 1
                 && !mpreg.explain(TOPIC).receivers().isEmpty();
     }
@@ -43,10 +41,6 @@ public class MpregTransport implements Transport {
             }
             case QUEUE -> {
                 mpreg.queues().send(QUEUE, order);
-                yield order.number();
-            }
-            case PRODUCTION -> {
-                book.place(order);
                 yield order.number();
             }
             case CALL ->

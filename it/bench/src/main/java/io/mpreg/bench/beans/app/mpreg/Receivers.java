@@ -7,7 +7,6 @@ import io.mpreg.bench.beans.app.ArrivedOrders;
 import io.mpreg.bench.beans.app.Receipt;
 import io.mpreg.bench.beans.app.ShopOrder;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.transaction.Transactional;
 
 /** The receiving side on MPREG, with all defaults. The sender's node excludes this bean. */
 @ApplicationScoped
@@ -26,12 +25,5 @@ public class Receivers {
     @MpregFunction(MpregTransport.FUNCTION)
     public Receipt price(ShopOrder order) {
         return Receipt.of(order);
-    }
-
-    @MpregConsumer(queue = OrderBook.QUEUE, concurrency = 16)
-    @Transactional
-    public void bill(ShopOrder order) {
-        OrderBook.insert(order);
-        ArrivedOrders.add(order);
     }
 }

@@ -1,0 +1,42 @@
+package io.mpreg.bench.database;
+
+import io.mpreg.bench.beans.app.Part;
+
+/** A way from an order to its rows. */
+enum Way {
+    SINGLE("mpreg", "SingleOrders", Part.QUEUE),
+    BATCHED("mpreg", "BatchedOrders", Part.QUEUE),
+    SCHEDULER("db-scheduler", "scheduler.ScheduledOrders", Part.QUEUE),
+    /** The two transactions with a hand-over in memory, which a crash would lose. */
+    FLOOR("floor", "BareOrders", Part.QUEUE),
+    SAGAS("mpreg", "Sagas", Part.CALL),
+    DBOS("dbos", "dbos.DbosSagas", Part.CALL);
+
+    static final String APPLICATION = Way.class.getPackageName() + ".app";
+
+    final String subject;
+    final String transport;
+
+    /** A queue's order counts at its invoice, and a call when it returns. */
+    final Part part;
+
+    Way(String subject, String transport, Part part) {
+        this.subject = subject;
+        this.transport = Way.class.getPackageName() + ".app." + transport;
+        this.part = part;
+    }
+
+    boolean isPeer() {
+        return !subject.equals("mpreg");
+    }
+
+    /** Returns whether another server than the sender's writes the invoice, if there is one. */
+    boolean crossesServers() {
+        return this == SINGLE || this == BATCHED;
+    }
+
+    /** Returns the name of its jars in {@code peers}; empty if it needs none. */
+    String library() {
+        return this == SCHEDULER ? subject : this == DBOS ? "transact" : "";
+    }
+}

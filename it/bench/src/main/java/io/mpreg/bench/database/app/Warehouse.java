@@ -1,0 +1,46 @@
+package io.mpreg.bench.database.app;
+
+import io.mpreg.api.jta.MpregTransactions;
+import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.rpc.MpregProvider;
+import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.bench.beans.app.ShopOrder;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+/** The steps of MPREG's sagas, and the consumer of their ends. Only the sender's node has them. */
+@ApplicationScoped
+@MpregProvider
+public class Warehouse implements Steps {
+    @Inject Books books;
+    @Inject Sagas sagas;
+
+    @Override
+    public ShopOrder reserve(ShopOrder order) {
+        books.insert("reservations", order);
+        return order;
+    }
+
+    @Override
+    public ShopOrder charge(ShopOrder order) {
+        books.insert("payments", order);
+        return order;
+    }
+
+    @Override
+    public void ship(ShopOrder order) {
+        books.insert("shipments", order);
+    }
+
+    @Override
+    public void cancel(ShopOrder order) {
+        throw new IllegalStateException("no step of order " + order.number() + " refuses");
+    }
+
+    @MpregConsumer(queue = Sagas.ENDS)
+    @MpregTransactions(TransactionMode.IGNORE)
+    public void ended(RpcResult result) {
+        sagas.ended(result.requestId());
+    }
+}
