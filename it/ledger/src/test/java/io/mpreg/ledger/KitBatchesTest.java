@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
@@ -120,6 +121,16 @@ class KitBatchesTest {
         assertThat(tables.count("invoices")).isEqualTo(3);
         assertThat(tables.number("SELECT SUM(id) FROM invoices")).isEqualTo(6);
         assertThat(node.client().queues().browse("orders", 9)).isEmpty();
+    }
+
+    @Test
+    void aBusyInboxIsPurgedWithinSecondsAndNotOnceAMinute() throws SQLException {
+        sendTogether(orders(IntStream.range(0, 5)));
+        tables.execute("UPDATE MPREG_INBOX SET EXPIRES = 0");
+        sendTogether(orders(IntStream.of(5)));
+        node.advance(Duration.ofSeconds(3));
+
+        assertThat(tables.count("MPREG_INBOX")).isOne();
     }
 
     @Test

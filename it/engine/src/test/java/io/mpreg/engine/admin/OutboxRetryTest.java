@@ -7,6 +7,7 @@ import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.outbox.JdbcOutbox;
+import io.mpreg.api.cdi.outbox.TransactionRows;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
@@ -15,6 +16,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.engine.admin.spi.RestRequest;
@@ -116,6 +118,12 @@ class OutboxRetryTest {
         outbox = new JdbcOutbox("jdbc/shop", tracker, InstantSource.system(), work -> true);
     }
 
+    private void commit(DeferredOperation operation) {
+        TransactionRows rows = outbox.rows(Identity.NONE);
+        rows.add(operation);
+        rows.committed(List.of());
+    }
+
     @AfterEach
     void stop() {
         outbox.stop();
@@ -135,7 +143,7 @@ class OutboxRetryTest {
                         Codecs.plain(), InstantSource.system().withZone(ZoneOffset.UTC));
         // Without a node, nothing refuses these sends to a missing queue before they are rows.
         for (int i = 0; i < 3; i++) {
-            outbox.add(Identity.NONE, operations.send("mail", QueueMessage.of(i)));
+            commit(operations.send("mail", QueueMessage.of(i)));
         }
         NodeRegistry.publish(node);
         outbox.start();
@@ -171,7 +179,7 @@ class OutboxRetryTest {
             var row =
                     operations.sendVia(
                             topic, QueueMessage.of(1).orderingKey("k"), SendStrategy.FANOUT_ALL);
-            outbox.add(Identity.NONE, row);
+            commit(row);
             ids.add(row.id().toString());
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> queues.browse("stock", 9).size() == ids.size() / 2);

@@ -134,6 +134,11 @@ final class DueRows {
         return waits.containsKey(row.destination()) || row.sequence() <= swept;
     }
 
+    /** Returns whether a search may leave rows out. */
+    boolean passesRows(long now) {
+        return crowded || waits.values().stream().anyMatch(wait -> wait.until > now);
+    }
+
     boolean hasRefused() {
         return crowded || waits.containsValue(REFUSED);
     }

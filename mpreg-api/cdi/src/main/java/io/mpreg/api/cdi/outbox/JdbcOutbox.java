@@ -34,10 +34,14 @@ public final class JdbcOutbox {
 
     private static final long HOUSEKEEPING_MS = 60_000;
 
+    /** The pause between purges while the inbox grows, so that each holds the relay up briefly. */
+    private static final long BUSY_PURGE_MS = 1000;
+
     private final NodeTracker node;
     private final ClientThreads threads;
     private final Database database;
     private final OutboxTable table;
+    private final RowsInMemory memory;
     private final InboxTable inbox;
     private final StepRows steps;
     private final StepSweep sweep;
@@ -52,9 +56,13 @@ public final class JdbcOutbox {
      */
     private volatile boolean silent;
 
+    /** Whether the inbox has got a row since its last purge. */
+    private volatile boolean claimed;
+
     // Only the relay's thread uses these.
 
     private long nextPurge;
+    private long nextBusyPurge;
     private long nextCount;
     private long stuck;
 
@@ -70,6 +78,8 @@ public final class JdbcOutbox {
                         RowOwner.of(application, node.host().serverName()),
                         clock,
                         settings.takeover());
+        // Servers with the same addresses of a node share their rows.
+        this.memory = new RowsInMemory(application.settings().remote().isEmpty());
         this.inbox = new InboxTable(clock, settings.retention());
         this.database =
                 new Database(
@@ -93,6 +103,7 @@ public final class JdbcOutbox {
                 new OutboxRelay(
                         database,
                         table,
+                        memory,
                         () -> node.clientOf(Identity.NONE),
                         threads::millis,
                         node.application().settings().edition());
@@ -119,6 +130,11 @@ public final class JdbcOutbox {
         return database.overwritesFromSnapshots();
     }
 
+    /** Returns whether the database is known to be PostgreSQL. */
+    public boolean isPostgresql() {
+        return database.dialect() == Dialect.POSTGRESQL;
+    }
+
     public StepRows steps() {
         return steps;
     }
@@ -134,35 +150,19 @@ public final class JdbcOutbox {
     /** Stops the relay. Later rows wait for the next start, or for another server. */
     public void stop() {
         if (running.getAndSet(true)) {
+            memory.requireSearch();
             // The last report tells what the last step of the relay has left.
             loop.stop();
             monitor.stop();
         }
     }
 
-    /**
-     * Writes an operation in the caller's transaction.
-     *
-     * @throws MpregException if the database fails, or if the node is reachable and would never
-     *     accept the operation
-     */
-    public void add(Identity caller, DeferredOperation operation) {
-        check(caller, operation);
-        database.joined(connection -> table.insert(connection, caller, operation));
+    /** Returns the rows of a caller in the thread's transaction. */
+    public TransactionRows rows(Identity caller) {
+        return new TransactionRows(this, database, table, memory, caller);
     }
 
-    /** Works like {@link #add}, and returns the action that deletes the row in that transaction. */
-    public Runnable addRemovable(Identity caller, DeferredOperation operation) {
-        check(caller, operation);
-        long key =
-                database.joined(
-                        connection ->
-                                table.insertWithKey(
-                                        connection, database.dialect(), caller, operation));
-        return () -> database.joined(connection -> table.delete(connection, List.of(key)));
-    }
-
-    private void check(Identity caller, DeferredOperation operation) {
+    void check(Identity caller, DeferredOperation operation) {
         try {
             reachable(caller).ifPresent(client -> client.check(operation));
         } catch (MpregException e) {
@@ -173,22 +173,24 @@ public final class JdbcOutbox {
         }
     }
 
-    /**
-     * Wakes the relay after a commit. Invalidations are also delivered here, so that the committing
-     * thread reads no stale entry afterwards.
-     */
-    public void committed(Identity caller, List<DeferredOperation> invalidations) {
+    /** Delivers committed invalidations ahead of the relay, if the node answers. */
+    void invalidate(Identity caller, List<DeferredOperation> invalidations) {
         try {
             if (!invalidations.isEmpty()) {
                 reachable(caller).ifPresent(client -> client.deliver(invalidations));
             }
         } catch (MpregException e) {
             leaveToRelay(e);
-        } finally {
+        }
+    }
+
+    /** Wakes the relay at the end of a transaction. */
+    void wake(boolean committed) {
+        if (committed) {
             // An application that only looks its client up has had no start.
             start();
-            loop.wake();
         }
+        loop.wake();
     }
 
     /**
@@ -197,6 +199,7 @@ public final class JdbcOutbox {
      * @return false if it has done so before; the transaction must then be rolled back
      */
     public boolean claim(InboxKey key) {
+        claimed = true;
         return database.joined(
                 connection ->
                         inbox.insert(
@@ -209,6 +212,7 @@ public final class JdbcOutbox {
 
     /** Works like {@link #claim} for several messages, and returns false if one may be known. */
     public boolean claimAll(List<InboxKey> keys) {
+        claimed = true;
         return database.joined(connection -> inbox.insertAll(connection, database.dialect(), keys));
     }
 
@@ -248,13 +252,16 @@ public final class JdbcOutbox {
         if (more) {
             silent = false;
         }
-        if (now >= nextPurge) {
+        if (now >= nextPurge || (claimed && now >= nextBusyPurge)) {
+            claimed = false;
             // A purge that keeps failing must not slow the relay down.
             nextPurge = now + HOUSEKEEPING_MS;
+            nextBusyPurge = nextPurge;
             if (database.local(connection -> inbox.purge(connection, database.dialect()))) {
                 nextPurge = now;
                 return 0;
             }
+            nextBusyPurge = now + BUSY_PURGE_MS;
         }
         if (now >= nextCount) {
             nextCount = now + HOUSEKEEPING_MS;

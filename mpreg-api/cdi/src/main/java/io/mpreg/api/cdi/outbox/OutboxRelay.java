@@ -30,6 +30,9 @@ import java.util.function.Supplier;
  * deletes it. A crash leaves the rows, and the node recognises their ids when they come again.
  * Another node would not, so a row stays with its server as long as that server works.
  *
+ * <p>A batch comes from {@link RowsInMemory} while no earlier row is left in the table. The table
+ * is searched otherwise, and once a second for the rows of other servers and of operators.
+ *
  * <p><b>Threads.</b> Not thread-safe.
  */
 final class OutboxRelay {
@@ -49,6 +52,7 @@ final class OutboxRelay {
 
     private final Database database;
     private final OutboxTable table;
+    private final RowsInMemory memory;
     private final LongSupplier millis;
     private final KeyOrder order;
     private final Edition edition;
@@ -60,6 +64,12 @@ final class OutboxRelay {
     private long nextRelease = Long.MIN_VALUE;
     private long nextSearch = Long.MIN_VALUE;
     private long nextRenewal = Long.MIN_VALUE;
+
+    /** The time from which a batch comes from the table even if memory has all own rows. */
+    private long nextPoll = Long.MIN_VALUE;
+
+    /** Whether the table may have rows that must go before those in memory. */
+    private boolean behind = true;
 
     /** Whether the last batch had a row that was refused again. */
     private boolean refusedAgain;
@@ -77,16 +87,26 @@ final class OutboxRelay {
     OutboxRelay(
             Database database,
             OutboxTable table,
+            RowsInMemory memory,
             Supplier<MpregClient> routes,
             LongSupplier millis,
             Edition edition) {
         this.edition = edition;
         this.database = database;
         this.table = table;
+        this.memory = memory;
         this.millis = millis;
         this.order = new KeyOrder(database, table, new SharedReceivers(routes, millis));
         this.due = new DueRows(database, table, millis);
     }
+
+    /**
+     * The outcome of a batch.
+     *
+     * @param found whether there may be more to do at once
+     * @param leavesRows whether the table may have older rows that are not in memory
+     */
+    private record Batch(boolean found, boolean leavesRows) {}
 
     /** The node, as the relay sees it. */
     @FunctionalInterface
@@ -127,7 +147,7 @@ final class OutboxRelay {
                 nextRenewal = now + Millis.of(table.takeover()) / 4;
             }
             refusedAgain = false;
-            boolean more = database.local(connection -> relayBatch(connection, node, now));
+            boolean more = relayBatch(node, now);
             if (refusedAgain) {
                 // Refused rows are the oldest, so slow refusals would leave no time for the others.
                 nextRelease += 2 * (millis.getAsLong() - now);
@@ -140,12 +160,54 @@ final class OutboxRelay {
         }
     }
 
-    private boolean relayBatch(Connection connection, Receiver node, long now) throws SQLException {
+    private boolean relayBatch(Receiver node, long now) {
+        Optional<List<OutboxRow>> known =
+                behind || now >= nextPoll
+                        ? Optional.empty()
+                        : memory.take(now).filter(this::areYoung);
+        if (known.filter(List::isEmpty).isPresent()) {
+            pauseMs = Math.min(nextPoll - now, memory.patienceMs(now));
+            return false;
+        }
+        boolean wasBehind = behind;
+        behind = true;
+        // The relay has caught up only when the deletions are committed.
+        Batch batch =
+                database.local(
+                        connection ->
+                                known.isPresent()
+                                        ? fromMemory(connection, node, known.get(), now)
+                                        : fromTable(connection, node, wasBehind, now));
+        behind = batch.leavesRows;
+        return batch.found;
+    }
+
+    /* After a long transaction, other servers compete for its rows. */
+    private boolean areYoung(List<OutboxRow> rows) {
+        long oldest = table.clock().millis() - Millis.of(table.takeover()) / 2;
+        return rows.stream().allMatch(row -> row.head.created() >= oldest);
+    }
+
+    private Batch fromMemory(Connection connection, Receiver node, List<OutboxRow> rows, long now)
+            throws SQLException {
+        List<OutboxRow> ready = order.ready(connection, rows, now, due::pause);
+        int locked = table.lockOwn(connection, database.dialect(), heads(ready));
+        return new Batch(true, transfer(connection, node, ready.subList(0, locked)) < rows.size());
+    }
+
+    private Batch fromTable(Connection connection, Receiver node, boolean wasBehind, long now)
+            throws SQLException {
+        nextPoll = now + RelayLoop.POLL_MS;
+        boolean restIsInMemory = memory.searchBegins() && !wasBehind;
+        boolean passesRows = due.passesRows(now);
         Optional<List<Head>> found = due.next(connection, now >= takeoverFrom, limit, now);
         List<Head> heads = found.orElse(List.of());
+        for (Head head : heads) {
+            restIsInMemory &= memory.remove(head.sequence());
+        }
         List<OutboxRow> batch = table.read(connection, heads);
         if (table.nameWorkflows(connection, batch)) {
-            return true;
+            return new Batch(true, true);
         }
         boolean caughtUp =
                 heads.isEmpty()
@@ -162,13 +224,20 @@ final class OutboxRelay {
             long searched = millis.getAsLong();
             nextSearch = searched + Math.min(MAX_REST_MS, 3 * (searched - now));
         }
-        List<OutboxRow> locked =
-                ready.subList(
-                        0,
-                        table.lock(
-                                connection,
-                                database.dialect(),
-                                ready.stream().map(row -> row.head).toList()));
+        int locked = table.lock(connection, database.dialect(), heads(ready));
+        int finished = transfer(connection, node, ready.subList(0, locked));
+        return new Batch(
+                found.isPresent(),
+                passesRows || finished < heads.size() || !(caughtUp || restIsInMemory));
+    }
+
+    private static List<Head> heads(List<OutboxRow> rows) {
+        return rows.stream().map(row -> row.head).toList();
+    }
+
+    /** Delivers locked rows, deletes those that are finished, and returns their number. */
+    private int transfer(Connection connection, Receiver node, List<OutboxRow> locked)
+            throws SQLException {
         OutboxOrder refused = new OutboxOrder();
         List<OutboxRow> finished = new ArrayList<>();
         int start = 0;
@@ -178,9 +247,12 @@ final class OutboxRelay {
                 start = end;
             }
         }
-        table.delete(connection, finished.stream().map(row -> row.head.sequence()).toList());
+        table.delete(
+                connection,
+                database.dialect(),
+                finished.stream().map(row -> row.head.sequence()).toList());
         finished.forEach(row -> due.finished(row.head));
-        return found.isPresent();
+        return finished.size();
     }
 
     /**

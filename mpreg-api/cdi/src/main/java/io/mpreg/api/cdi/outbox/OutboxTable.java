@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -41,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, ApplicationNames names) {
 
     static final int BATCH_ROWS = 200;
+    static final int BATCH_BYTES = 256 * 1024;
 
-    private static final int BATCH_BYTES = 256 * 1024;
     private static final int FETCH_ROWS = 25;
     private static final int NAME_LENGTH = 255;
     private static final int REFUSAL_BYTES = 1000;
@@ -55,6 +56,13 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
 
     /** Longer than a relay waits for its node. */
     private static final long MIN_SILENCE_MS = 60_000;
+
+    /**
+     * Lets PostgreSQL end the transaction if this server falls silent, unless it has a limit for
+     * that already.
+     */
+    private static final String LIMIT_SILENCE =
+            "set_config('idle_in_transaction_session_timeout', COALESCE(NULLIF(current_setting('idle_in_transaction_session_timeout'), '0'), ?), true)";
 
     private static final String INSERT =
             "INSERT INTO MPREG_OUTBOX (ID, APPLICATION, ORIGIN, DESTINATION, CREATED, CALLER, BODY) VALUES (?, ?, ?, ?, ?, ?, ?)";
@@ -91,40 +99,65 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
     int insert(Connection connection, Identity caller, DeferredOperation operation)
             throws SQLException {
         try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
-            return insert(insert, caller, operation);
+            return insert(insert, caller, operation, clock.millis(), operation.toBytes());
         }
     }
 
-    private int insert(PreparedStatement insert, Identity caller, DeferredOperation operation)
+    private int insert(
+            PreparedStatement insert,
+            Identity caller,
+            DeferredOperation operation,
+            long created,
+            byte[] body)
             throws SQLException {
         insert.setString(1, operation.id().toString());
         insert.setString(2, owner.application());
         insert.setString(3, owner.origin());
-        insert.setString(4, fitName(OutboxOrder.destination(operation)));
-        insert.setLong(5, clock.millis());
+        insert.setString(4, destination(operation));
+        insert.setLong(5, created);
         insert.setString(6, caller.isNone() ? null : writeCaller(caller));
         // Oracle takes no short value after a long one.
-        insert.setBytes(7, operation.toBytes());
+        insert.setBytes(7, body);
         return counted(insert);
     }
 
-    /** Inserts a row and returns its key. A later search for it would wait for other senders. */
-    long insertWithKey(
-            Connection connection, Dialect dialect, Identity caller, DeferredOperation operation)
+    private static String destination(DeferredOperation operation) {
+        return fitName(OutboxOrder.destination(operation));
+    }
+
+    /**
+     * Inserts a row, and returns it if the driver tells its key. A later search for it would wait
+     * for other senders.
+     */
+    Optional<Head> insertWithKey(
+            Connection connection,
+            Dialect dialect,
+            Identity caller,
+            DeferredOperation operation,
+            byte[] body)
             throws SQLException {
         // PostgreSQL's driver quotes the name.
         String[] column = {dialect == Dialect.POSTGRESQL ? "seq" : "SEQ"};
         try (PreparedStatement insert = connection.prepareStatement(INSERT, column)) {
-            insert(insert, caller, operation);
+            long created = clock.millis();
+            insert(insert, caller, operation, created, body);
             try (ResultSet key = insert.getGeneratedKeys()) {
-                if (!key.next()) {
-                    throw MpregException.of(
-                            ErrorCode.BAD_CONFIGURATION,
-                            "the outbox's driver returns no generated keys, which a send within @Retry needs; set mpreg.client.retry-withdraws=false");
-                }
-                return key.getLong(1);
+                return key.next()
+                        ? Optional.of(
+                                new Head(
+                                        key.getLong(1),
+                                        destination(operation),
+                                        created,
+                                        body.length))
+                        : Optional.empty();
             }
         }
+    }
+
+    static MpregException noKeys() {
+        return MpregException.of(
+                ErrorCode.BAD_CONFIGURATION,
+                "the outbox's driver returns no generated keys, which a send within @Retry needs; set mpreg.client.retry-withdraws=false");
     }
 
     /**
@@ -299,6 +332,11 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
      * not.
      */
     int lock(Connection connection, Dialect dialect, List<Head> rows) throws SQLException {
+        return lock(connection, dialect, rows, false);
+    }
+
+    private int lock(Connection connection, Dialect dialect, List<Head> rows, boolean own)
+            throws SQLException {
         if (dialect == Dialect.POSTGRESQL && !rows.isEmpty()) {
             limitSilence(connection);
         }
@@ -311,27 +349,62 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
                 count(
                         connection,
                         mayWait ? LOCK_WAIT_S + rows.size() / SLOW_ROWS_PER_S : 0,
-                        "UPDATE MPREG_OUTBOX SET ATTEMPTS = ATTEMPTS + 1 WHERE SEQ = ? AND CREATED = ? AND REFUSAL IS NULL",
-                        rows.stream().map(row -> List.of(row.sequence(), row.created())).toList());
+                        "UPDATE MPREG_OUTBOX SET ATTEMPTS = ATTEMPTS + 1 WHERE SEQ = ? AND CREATED = ? AND REFUSAL IS NULL"
+                                + (own ? " AND ORIGIN = ?" : ""),
+                        rows.stream()
+                                .map(
+                                        row ->
+                                                own
+                                                        ? List.of(
+                                                                row.sequence(),
+                                                                row.created(),
+                                                                owner.origin())
+                                                        : List.of(row.sequence(), row.created()))
+                                .toList());
         return (int) Arrays.stream(counts).takeWhile(count -> count > 0).count();
     }
 
     /**
-     * Lets the database end the transaction if this server falls silent, unless it has a limit for
-     * that already.
+     * Works like {@link #lock} for rows that only this relay sends, and whose repetition its node
+     * would recognise. PostgreSQL takes one statement, and does not wait for its disk at the
+     * commit, so that the next commits of the application do not wait for it either.
      */
-    private void limitSilence(Connection connection) throws SQLException {
-        try (PreparedStatement limit =
+    int lockOwn(Connection connection, Dialect dialect, List<Head> rows) throws SQLException {
+        if (dialect != Dialect.POSTGRESQL || rows.isEmpty()) {
+            return lock(connection, dialect, rows, true);
+        }
+        List<Object> values = new ArrayList<>(List.of(silenceMs(), owner.origin()));
+        String keys = in(rows.stream().map(Head::sequence).toList(), values);
+        try (PreparedStatement query =
                 connection.prepareStatement(
-                        "SELECT set_config('idle_in_transaction_session_timeout', ?, true) WHERE current_setting('idle_in_transaction_session_timeout') = '0'")) {
-            limit.setString(
-                    1,
-                    String.valueOf(
-                            Math.min(
-                                    Integer.MAX_VALUE,
-                                    Math.max(MIN_SILENCE_MS, Millis.of(takeover)))));
+                        "SELECT SEQ, CREATED, set_config('synchronous_commit', 'off', true), "
+                                + LIMIT_SILENCE
+                                + " FROM MPREG_OUTBOX WHERE ORIGIN = ? AND SEQ "
+                                + keys
+                                + " AND REFUSAL IS NULL ORDER BY SEQ FOR UPDATE")) {
+            bind(query, values);
+            try (ResultSet result = query.executeQuery()) {
+                int count = 0;
+                while (result.next()
+                        && result.getLong(1) == rows.get(count).sequence()
+                        && result.getLong(2) == rows.get(count).created()) {
+                    count++;
+                }
+                return count;
+            }
+        }
+    }
+
+    private void limitSilence(Connection connection) throws SQLException {
+        try (PreparedStatement limit = connection.prepareStatement("SELECT " + LIMIT_SILENCE)) {
+            limit.setString(1, silenceMs());
             limit.execute();
         }
+    }
+
+    private String silenceMs() {
+        return String.valueOf(
+                Math.min(Integer.MAX_VALUE, Math.max(MIN_SILENCE_MS, Millis.of(takeover))));
     }
 
     /**
@@ -345,11 +418,7 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
                                 row ->
                                         row.head.destination().equals("CALL")
                                                 && row.damage().isEmpty())
-                        .map(
-                                row ->
-                                        List.of(
-                                                fitName(OutboxOrder.destination(row.operation())),
-                                                row.head.sequence()))
+                        .map(row -> List.of(destination(row.operation()), row.head.sequence()))
                         .toList();
         batch(connection, "UPDATE MPREG_OUTBOX SET DESTINATION = ? WHERE SEQ = ?", unnamed);
         return !unnamed.isEmpty();
@@ -372,7 +441,15 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
                 .toList();
     }
 
-    int[] delete(Connection connection, List<Long> sequences) throws SQLException {
+    /** Deletes rows that the transaction has locked. */
+    int[] delete(Connection connection, Dialect dialect, List<Long> sequences) throws SQLException {
+        if (dialect == Dialect.POSTGRESQL && !sequences.isEmpty()) {
+            List<Object> values = new ArrayList<>();
+            return batch(
+                    connection,
+                    "DELETE FROM MPREG_OUTBOX WHERE SEQ " + in(sequences, values),
+                    List.of(values));
+        }
         return batch(
                 connection,
                 "DELETE FROM MPREG_OUTBOX WHERE SEQ = ?",

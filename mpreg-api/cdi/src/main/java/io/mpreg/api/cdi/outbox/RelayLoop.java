@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class RelayLoop implements Runnable {
 
     private static final System.Logger LOG = System.getLogger(RelayLoop.class.getName());
-    private static final long POLL_MS = 1000;
+    static final long POLL_MS = 1000;
     private static final long FIRST_RETRY_MS = 100;
     static final long MAX_RETRY_MS = 5000;
     private static final long STOP_TIMEOUT_MS = 2000;

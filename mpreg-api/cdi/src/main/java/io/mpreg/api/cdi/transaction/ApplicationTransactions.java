@@ -268,7 +268,7 @@ public final class ApplicationTransactions {
     private JoinedWork newWork(Jta service, Identity caller) {
         Optional<JdbcOutbox> outbox = outbox();
         return outbox.isPresent()
-                ? new OutboxWork(outbox.get(), caller, service::markForRollback)
+                ? new OutboxWork(outbox.get().rows(caller), service::markForRollback)
                 : new PreparedWork(
                         parts().operations().nextId(),
                         caller,

@@ -325,7 +325,13 @@ public final class ConsumerTransaction {
         return false;
     }
 
+    /* PostgreSQL never goes on in a new transaction, so the state of its driver saves the query. */
     private boolean hasClaim(InboxKey key) {
-        return transactions.outbox().map(outbox -> outbox.hasClaim(key)).orElse(true);
+        Jta jta = Objects.requireNonNull(transactions.findJta());
+        return transactions
+                .outbox()
+                .filter(outbox -> !(outbox.isPostgresql() && jta.seesPostgresql()))
+                .map(outbox -> outbox.hasClaim(key))
+                .orElse(true);
     }
 }

@@ -102,13 +102,22 @@ final class FalseCommits {
 
     /** Returns whether a database has aborted a transaction that has not ended yet. */
     boolean isAborted(@Nullable Object transaction) {
+        return hasPostgresqlIn("FAILED", transaction);
+    }
+
+    /** Returns whether {@link #isAborted} sees a connection of a transaction. */
+    boolean seesPostgresql(@Nullable Object transaction) {
+        return hasPostgresqlIn("OPEN", transaction);
+    }
+
+    private boolean hasPostgresqlIn(String wanted, @Nullable Object transaction) {
         try {
             for (Object resource : transaction == null ? List.of() : resources(transaction)) {
                 Object connection = postgresqlConnection(resource);
                 if (connection != null
                         && internals.read(connection, "getTransactionState()")
                                 instanceof Enum<?> state
-                        && state.name().equals("FAILED")) {
+                        && state.name().equals(wanted)) {
                     return true;
                 }
             }

@@ -166,6 +166,13 @@ final class Jta implements ThreadTransaction {
         }
     }
 
+    /**
+     * Returns whether {@link #transact} learns from PostgreSQL's driver of an aborted transaction.
+     */
+    boolean seesPostgresql() {
+        return falseCommits.seesPostgresql(falseCommits.current());
+    }
+
     private void commit(UserTransaction transaction) throws Exception {
         AfterFlush last = (AfterFlush) registry.getResource(AfterFlush.class);
         try {

@@ -1,8 +1,7 @@
 package io.mpreg.api.cdi.transaction;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.api.cdi.outbox.JdbcOutbox;
-import io.mpreg.api.spi.Identity;
+import io.mpreg.api.cdi.outbox.TransactionRows;
 import io.mpreg.api.spi.Outage;
 import io.mpreg.api.transaction.DeferredOperation;
 import java.util.ArrayList;
@@ -17,22 +16,20 @@ final class OutboxWork implements JoinedWork {
      */
     private static final int MAX_INVALIDATIONS = 1000;
 
-    private final JdbcOutbox outbox;
-    private final Identity caller;
+    private final TransactionRows rows;
     private final Runnable markForRollback;
     private final List<DeferredOperation> invalidations = new ArrayList<>();
     private volatile boolean ended;
 
-    OutboxWork(JdbcOutbox outbox, Identity caller, Runnable markForRollback) {
+    OutboxWork(TransactionRows rows, Runnable markForRollback) {
         this.markForRollback = markForRollback;
-        this.caller = caller;
-        this.outbox = outbox;
+        this.rows = rows;
     }
 
     @Override
     public void add(DeferredOperation operation) {
         try {
-            outbox.add(caller, operation);
+            rows.add(operation);
         } catch (MpregException e) {
             throw failed(e);
         }
@@ -45,7 +42,7 @@ final class OutboxWork implements JoinedWork {
     @Override
     public BooleanSupplier addWithdrawable(DeferredOperation operation) {
         try {
-            Runnable removal = outbox.addRemovable(caller, operation);
+            Runnable removal = rows.addRemovable(operation);
             return () -> withdraw(removal);
         } catch (MpregException e) {
             throw failed(e);
@@ -76,13 +73,16 @@ final class OutboxWork implements JoinedWork {
     @Override
     public void beforeCommit() {
         // The rows commit with the application's.
+        rows.committing();
     }
 
     @Override
     public void ended(Outcome outcome) {
         ended = true;
         if (outcome == Outcome.COMMITTED) {
-            outbox.committed(caller, invalidations);
+            rows.committed(invalidations);
+        } else {
+            rows.failed();
         }
     }
 }

@@ -72,8 +72,17 @@ abstract class OutboxFixture {
     }
 
     final OutboxRelay relay(OutboxTable of, Edition edition) {
+        return relay(of, new RowsInMemory(false), edition);
+    }
+
+    final OutboxRelay relay(OutboxTable of, RowsInMemory memory, Edition edition) {
         return new OutboxRelay(
-                database, of, () -> Partial.of(MpregClient.class, routes), now::get, edition);
+                database,
+                of,
+                memory,
+                () -> Partial.of(MpregClient.class, routes),
+                now::get,
+                edition);
     }
 
     /** The queues of some topics. The node refuses to explain other topics. */

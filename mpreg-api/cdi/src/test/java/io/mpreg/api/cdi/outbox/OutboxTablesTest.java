@@ -67,8 +67,8 @@ class OutboxTablesTest extends OutboxFixture {
                 Connection other = server.connect()) {
             long first = sendIn(one);
             long second = sendIn(other);
-            table.delete(one, List.of(first));
-            table.delete(other, List.of(second));
+            table.delete(one, database.dialect(), List.of(first));
+            table.delete(other, database.dialect(), List.of(second));
             one.commit();
             other.commit();
         }
@@ -80,8 +80,10 @@ class OutboxTablesTest extends OutboxFixture {
     private long sendIn(Connection sender) throws SQLException {
         sender.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
         sender.setAutoCommit(false);
-        return table.insertWithKey(
-                sender, database.dialect(), caller, operations.send("q", QueueMessage.of(2)));
+        var send = operations.send("q", QueueMessage.of(2));
+        return table.insertWithKey(sender, database.dialect(), caller, send, send.toBytes())
+                .orElseThrow()
+                .sequence();
     }
 
     @Test

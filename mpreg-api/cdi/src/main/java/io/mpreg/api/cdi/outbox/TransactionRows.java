@@ -1,0 +1,110 @@
+package io.mpreg.api.cdi.outbox;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.cdi.outbox.OutboxRow.Head;
+import io.mpreg.api.spi.Identity;
+import io.mpreg.api.transaction.DeferredOperation;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The rows that one caller writes to the outbox in one JTA transaction.
+ *
+ * <p><b>Threads.</b> Used by the transaction's thread; any thread may end it.
+ */
+public final class TransactionRows {
+    private final JdbcOutbox outbox;
+    private final Database database;
+    private final OutboxTable table;
+    private final RowsInMemory memory;
+    private final RowsInMemory.Writer copies;
+    private final Identity caller;
+
+    TransactionRows(
+            JdbcOutbox outbox,
+            Database database,
+            OutboxTable table,
+            RowsInMemory memory,
+            Identity caller) {
+        this.outbox = outbox;
+        this.database = database;
+        this.table = table;
+        this.memory = memory;
+        this.copies = memory.new Writer();
+        this.caller = caller;
+    }
+
+    /**
+     * Writes an operation.
+     *
+     * @throws MpregException if the database fails, or if the node is reachable and would never
+     *     accept the operation
+     */
+    public void add(DeferredOperation operation) {
+        outbox.check(caller, operation);
+        database.joined(
+                connection -> {
+                    // Only the tested drivers are asked for a key without need.
+                    if (memory.isUsed() && database.dialect().createsTables()) {
+                        return insertWithCopy(connection, operation).isPresent();
+                    }
+                    copies.addWithoutCopy();
+                    return table.insert(connection, caller, operation) > 0;
+                });
+    }
+
+    /** Works like {@link #add}, and returns the action that deletes the row in that transaction. */
+    public Runnable addRemovable(DeferredOperation operation) {
+        outbox.check(caller, operation);
+        long key =
+                database.joined(connection -> insertWithCopy(connection, operation))
+                        .orElseThrow(OutboxTable::noKeys)
+                        .sequence();
+        return () -> {
+            database.joined(
+                    connection -> table.delete(connection, database.dialect(), List.of(key)));
+            memory.remove(key);
+        };
+    }
+
+    private Optional<Head> insertWithCopy(Connection connection, DeferredOperation operation)
+            throws SQLException {
+        byte[] body = operation.toBytes();
+        Optional<Head> head =
+                table.insertWithKey(connection, database.dialect(), caller, operation, body);
+        if (memory.isUsed()) {
+            head.ifPresentOrElse(row -> copies.add(row, caller, body), copies::addWithoutCopy);
+        }
+        return head;
+    }
+
+    /** Notes that the commit begins. */
+    public void committing() {
+        copies.committing();
+    }
+
+    /**
+     * Wakes the relay after a commit. Invalidations are also delivered here, so that the committing
+     * thread reads no stale entry afterwards.
+     */
+    public void committed(List<DeferredOperation> invalidations) {
+        try {
+            outbox.invalidate(caller, invalidations);
+        } finally {
+            end(true);
+        }
+    }
+
+    /** Notes a rollback, or a commit whose outcome is unknown. */
+    public void failed() {
+        end(false);
+    }
+
+    private void end(boolean committed) {
+        if (copies.end(committed)) {
+            outbox.wake(committed);
+        }
+    }
+}
