@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.edition.Edition;
@@ -95,6 +96,7 @@ public final class DeferredSends {
         private long since;
         private Optional<String> firstSender = Optional.empty();
         private boolean repeat;
+        private boolean kept;
 
         private Reservation(
                 String name, QueueMessage message, boolean restored, boolean copy, boolean fanOut) {
@@ -139,6 +141,14 @@ public final class DeferredSends {
         /** Makes it a first attempt, which another node may have made in this node's name. */
         public void deposited(String self) {
             firstSender = Optional.of(self);
+        }
+
+        /**
+         * Says that its sender keeps it until a majority has it. On its way to a replicated queue
+         * it then needs no force of this node's disk.
+         */
+        public void keptBySender() {
+            kept = true;
         }
 
         /** Makes it a part of a transaction that began at a time, in milliseconds since 1970. */
@@ -421,29 +431,39 @@ public final class DeferredSends {
      * @param age the milliseconds that the messages have waited; none has expired in them
      * @param least the durability of the write, unless a queue has a higher one
      * @return the note's reference
-     * @throws io.mpreg.api.MpregException if nothing was sent; the reservations remain
+     * @throws MpregException if nothing was sent; the reservations remain
      */
     public long send(List<Reservation> reservations, byte[] note, long age, Durability least) {
         Map<String, LiveQueue> pinned = new HashMap<>();
+        List<AtomicSends.Member> members;
         long ref;
         try {
-            ref =
-                    atomic.send(
-                            reservations.stream()
-                                    .filter(
-                                            one ->
-                                                    !dropIfEnded(one, pinned)
-                                                            && makeRoom(one, pinned))
-                                    .map(one -> member(one, age, pinned))
-                                    .toList(),
-                            note,
-                            least);
+            members =
+                    reservations.stream()
+                            .filter(one -> !dropIfEnded(one, pinned) && makeRoom(one, pinned))
+                            .map(one -> member(one, age, pinned))
+                            .toList();
+            ref = atomic.send(members, note, least);
         } finally {
             pinned.values().forEach(LiveQueue::unpin);
         }
         reservations.forEach(sent -> sent.queue = null);
         placement.parking().forward(pinned.keySet());
+        if (members.stream().anyMatch(AtomicSends.Member::unforced)
+                && pinned.keySet().stream().anyMatch(placement.parking()::isAhead)) {
+            forceParked();
+        }
         return ref;
+    }
+
+    /* Messages that stay here may later go to a queue that has lost its replicas. */
+    private void forceParked() {
+        try {
+            putNotes(List.of(), Durability.DISK);
+        } catch (MpregException e) {
+            // They are sent, so this must not look like a refusal. Their sender still has them.
+            LOG.log(Logger.Level.DEBUG, "parked messages are not forced", e);
+        }
     }
 
     /*
@@ -516,7 +536,8 @@ public final class DeferredSends {
             name = QueueEngineSettings.UNROUTABLE;
             queue = pinned.computeIfAbsent(name, any -> placement.pinUnroutable());
         }
-        if (!queue.name().equals(name)) {
+        boolean parked = !queue.name().equals(name);
+        if (parked) {
             send =
                     Parking.wrap(
                             reservation.additional ? send.asAdditional() : send,
@@ -532,7 +553,11 @@ public final class DeferredSends {
         return new AtomicSends.Member(
                 queue,
                 send.stamped(queue, SendOrigin.HERE),
-                send.deadReason().isEmpty() ? null : send.deadReason());
+                send.deadReason().isEmpty() ? null : send.deadReason(),
+                parked
+                        && reservation.kept
+                        && isReplicated(name)
+                        && placement.hasReached(ReleaseLevel.V0_5));
     }
 
     private static String deadReason(String queue, QueueSend send) {

@@ -9,6 +9,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.engine.queue.spi.client.PublicationProgress;
+import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.transaction.OutboxOrder;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,6 +40,14 @@ final class OutboxDeliveries {
 
     private static final int MAX_UNFINISHED = 10_000;
 
+    /** The lead of a sender's clock up to which its messages need no force here. */
+    private static final long MAX_LEAD_MS = 5_000;
+
+    /**
+     * The time after the start whose operations count as older. It allows for a clock that is set.
+     */
+    private static final long START_MARGIN_MS = 60_000;
+
     final LongAdder delivered = new LongAdder();
     final LongAdder duplicates = new LongAdder();
     private final OperationRunner runner;
@@ -46,6 +55,8 @@ final class OutboxDeliveries {
     private final DeliveredIds ids;
     private final EarlyCommits early;
     private final TransactionMembers members;
+    private final Clock clock;
+    private final long started;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ended = lock.newCondition();
     private final Set<Ulid> inFlight = new HashSet<>();
@@ -62,7 +73,10 @@ final class OutboxDeliveries {
             DeferredSends store,
             DeliveredIds ids,
             EarlyCommits early,
-            TransactionMembers members) {
+            TransactionMembers members,
+            Clock clock) {
+        this.clock = clock;
+        this.started = clock.millis();
         this.members = members;
         this.early = early;
         this.runner = runner;
@@ -158,6 +172,7 @@ final class OutboxDeliveries {
         }
         try {
             for (DeferredSends.Reservation send : admitted.sends()) {
+                spareForce(operation, send);
                 store.checkMajority(send, false);
                 if (isOrdered(operation)) {
                     store.checkOwner(send);
@@ -168,6 +183,25 @@ final class OutboxDeliveries {
             throw e;
         }
         return admitted;
+    }
+
+    /*
+     * The row of a message for a replicated queue stays until a majority has it, so this node need
+     * not force it. A power loss can then make this node forget an operation that the replicas
+     * have. So they look for each one from before the start among this node's last sends. That
+     * takes a fixed queue, and a message id that no other operation has.
+     */
+    private void spareForce(DeferredOperation operation, DeferredSends.Reservation send) {
+        if (operation instanceof DeferredOperation.Send
+                && send.messageId().equals(operation.id())) {
+            long created = operation.id().millis();
+            if (created <= clock.millis() + MAX_LEAD_MS) {
+                send.keptBySender();
+            }
+            if (created <= started + START_MARGIN_MS && store.isReplicated(send.name())) {
+                send.deposited(members.self());
+            }
+        }
     }
 
     /*

@@ -77,7 +77,9 @@ public final class TransactionEngine implements AutoCloseable {
                                                 memory)));
         table = new TransactionTable(services, platform);
         ids = new DeliveredIds(account, memory.limit());
-        deliveries = new OutboxDeliveries(runner, store, ids, services.early(), services.members());
+        deliveries =
+                new OutboxDeliveries(
+                        runner, store, ids, services.early(), services.members(), clock);
         RecoveredTransactions recovered = new RecoveredTransactions(services, deliveries);
         store.drainRecovered(note -> TransactionNotes.read(note, recovered));
         recovered.transactions.values().forEach(table::resume);
