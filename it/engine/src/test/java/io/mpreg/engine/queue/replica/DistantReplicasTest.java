@@ -3,6 +3,8 @@ package io.mpreg.engine.queue.replica;
 import static io.mpreg.engine.queue.replica.ReplicaSteps.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
@@ -49,6 +51,33 @@ class DistantReplicasTest {
             assertThat(slowest(lab, 2, Duration.ofMillis(1))).isBetween(1.0, 1.1);
             assertThat(slowest(lab, 1_000, Duration.ofNanos(500_000))).isBetween(1.0, 1.15);
         }
+    }
+
+    @Test
+    void aSendDoesNotWaitForAnAcknowledgementOnAShortLink() {
+        try (ReplicaSteps lab = new ReplicaSteps(1, Map.of()).start("a", "b", "c")) {
+            lab.network().distance(Duration.ofMillis(1));
+            lab.queues("a").create(QueueSpec.builder(QUEUE).replicas(3).build());
+            lab.awaitHealth();
+            QueueClient queues = lab.queues(lab.leader());
+            List<Delivery<String>> got = new ArrayList<>();
+            queues.<String>consume(ConsumerSpec.of(QUEUE), String.class, got::add);
+            nanosOfSend(lab, queues);
+            lab.pass(50);
+
+            var acknowledged = got.get(0).ack();
+            lab.advance(Duration.ofNanos(100_000));
+            assertThat(acknowledged.toCompletableFuture()).isNotDone();
+            // With the jitter of the network, one round trip takes 2.2 to 4 ms.
+            assertThat(nanosOfSend(lab, queues)).isLessThan(4_100_000);
+        }
+    }
+
+    private static long nanosOfSend(ReplicaSteps lab, QueueClient queues) {
+        long began = lab.network().time().nanos();
+        return lab.await(
+                queues.sendAsync(QUEUE, QueueMessage.of("order"))
+                        .thenApply(receipt -> lab.network().time().nanos() - began));
     }
 
     @Test

@@ -59,6 +59,10 @@ final class LeaderTerm implements Leadership {
     private final ReplicaLog log;
     private final ReplicatedMachine machine;
     private final EntryPacer pacer;
+
+    /** The index of the last proposed entry if it has no attachments; otherwise 0. */
+    private long bareEntry;
+
     private final Runnable onReady;
     private final long clockOffset;
     private final long electedAt;
@@ -135,12 +139,16 @@ final class LeaderTerm implements Leadership {
     /** Replicates the entries that are due. */
     void propose() {
         pacer.committed(node.commitIndex());
+        boolean overlapped = false;
         while (begun && !ended.isDone() && pacer.hasRoom()) {
-            EntryContent entry = machine.nextEntry(uncommitted() > 0 && mustGather());
+            boolean overlaps = isBehindBareEntry();
+            overlapped |= overlaps;
+            EntryContent entry = machine.nextEntry(uncommitted() > 0 && !overlaps && mustGather());
             if (entry == null) {
                 break;
             }
             pacer.proposed(node.lastIndex() + 1, entry.size());
+            bareEntry = entry.attachments().isEmpty() ? node.lastIndex() + 1 : 0;
             if (node.api().replicate(new EntryHandle(entry)).isCompletedExceptionally()) {
                 // No later entry may pass this one.
                 stepDown();
@@ -148,9 +156,21 @@ final class LeaderTerm implements Leadership {
                 handOver(any -> true);
             }
         }
-        if (!ended.isDone() && pacer.isDistant()) {
+        if (!ended.isDone() && (overlapped || pacer.isDistant())) {
             followers.sendAhead();
         }
+    }
+
+    /**
+     * Returns whether messages wait only for one entry without any, such as one of
+     * acknowledgements. They follow it at once. Under load, all entries have messages, and gather
+     * as usual.
+     */
+    private boolean isBehindBareEntry() {
+        return uncommitted() == 1
+                && bareEntry == node.lastIndex()
+                && machine.isPipelined()
+                && machine.hasAttachmentsWaiting();
     }
 
     /**

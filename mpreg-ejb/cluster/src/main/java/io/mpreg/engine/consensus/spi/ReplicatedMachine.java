@@ -45,6 +45,11 @@ public interface ReplicatedMachine {
         return false;
     }
 
+    /** Returns whether the next entry has attachments. Asked only of a pipelined machine. */
+    default boolean hasAttachmentsWaiting() {
+        return false;
+    }
+
     /**
      * Winds down before a transfer of the leadership, and returns true once all writes are applied
      * and no more are accepted.

@@ -188,6 +188,10 @@ final class PendingEntries {
 
     private CommandBatch batchFor(StoredMessage message) {
         CommandBatch batch = batch(false);
+        if (batch.messageBytes() == 0 && !proposed.isEmpty()) {
+            // Its first send may end the gathering.
+            leadership.wake();
+        }
         if (message.origin().repeat() && leadership.hasWitness()) {
             batch.keepRepeats();
         }
@@ -202,6 +206,10 @@ final class PendingEntries {
             waiting.add(last);
         }
         return last;
+    }
+
+    synchronized boolean hasSendsWaiting() {
+        return !waiting.isEmpty() && waiting.element().messageBytes() > 0;
     }
 
     synchronized @Nullable EntryContent nextEntry(boolean onlyFull) {

@@ -131,6 +131,11 @@ final class QueueMachine implements ReplicatedMachine {
     }
 
     @Override
+    public boolean hasAttachmentsWaiting() {
+        return Objects.requireNonNull(led).store().entries().hasSendsWaiting();
+    }
+
+    @Override
     public boolean quiesce(boolean patient) {
         LedQueues queues = Objects.requireNonNull(led);
         return !(patient && queues.isAtWork()) && queues.store().entries().seal();
