@@ -22,7 +22,10 @@ final class Quantities {
             case "bytes" ->
                     scaled(result.median())
                             + (rounded(result.median()).doubleValue() < 1e3 ? " B" : "B");
-            case "us" -> digits(result.median()) + " µs";
+            case "us" ->
+                    rounded(result.median()).doubleValue() < 1e3
+                            ? digits(result.median()) + " µs"
+                            : digits(result.median() / 1e3) + " ms";
             case "mib" -> digits(result.median()) + " MiB";
             case "percent" -> digits(result.median()) + " %";
             case "ns", "ms", "s" -> digits(result.median()) + " " + suffix;
