@@ -31,7 +31,7 @@ public final class DatabaseWorkload implements Workload {
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
-        List<Way> ways = ways(options, lines);
+        List<ShopWay> ways = ways(options, lines);
         List<String> sizes =
                 options.quick() && !options.settings().containsKey("nodes")
                         ? List.of("1")
@@ -43,10 +43,11 @@ public final class DatabaseWorkload implements Workload {
         }
     }
 
-    private List<Way> ways(Options options, Lines lines) throws IOException, InterruptedException {
+    private List<ShopWay> ways(Options options, Lines lines)
+            throws IOException, InterruptedException {
         List<String> parts = options.choices("parts", "orders", "sagas");
-        List<Way> ways = new ArrayList<>();
-        for (Way way : Way.values()) {
+        List<ShopWay> ways = new ArrayList<>();
+        for (ShopWay way : ShopWay.values()) {
             if (!parts.contains(way.part == Part.QUEUE ? "orders" : "sagas")
                     || (way.isPeer() && !options.measures(way.subject))) {
                 continue;
@@ -61,7 +62,7 @@ public final class DatabaseWorkload implements Workload {
         return ways;
     }
 
-    private void measure(int nodes, List<Way> ways, SlowDisk disk, Options options, Lines lines)
+    private void measure(int nodes, List<ShopWay> ways, SlowDisk disk, Options options, Lines lines)
             throws Exception {
         lines.progress("starting PostgreSQL and " + nodes + " server(s)");
         try (DatabaseServer database =
@@ -70,9 +71,9 @@ public final class DatabaseWorkload implements Workload {
                 ShopTables tables = new ShopTables(database.database());
                 ShopServers servers = new ShopServers(root, options, nodes, disk.environment())) {
             servers.start(database.database(), ways);
-            Map<Way, BeanProbe> probes = new EnumMap<>(Way.class);
-            Map<Way, PeerFacts> peers = new EnumMap<>(Way.class);
-            for (Way way : ways) {
+            Map<ShopWay, BeanProbe> probes = new EnumMap<>(ShopWay.class);
+            Map<ShopWay, PeerFacts> peers = new EnumMap<>(ShopWay.class);
+            for (ShopWay way : ways) {
                 BeanProbe probe = servers.probe(way);
                 probe.start();
                 probes.put(way, probe);
@@ -86,8 +87,8 @@ public final class DatabaseWorkload implements Workload {
         }
     }
 
-    private PeerFacts facts(Way peer, String postgresql) throws IOException {
-        return peer == Way.FLOOR
+    private PeerFacts facts(ShopWay peer, String postgresql) throws IOException {
+        return peer == ShopWay.FLOOR
                 ? new PeerFacts(
                         "on PostgreSQL " + postgresql, "the hand-over only in memory", false)
                 : new PeerFacts(

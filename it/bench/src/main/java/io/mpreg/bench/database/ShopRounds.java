@@ -31,8 +31,8 @@ final class ShopRounds {
 
     private static final double BATCH_TARGET = 1.5;
 
-    private final Map<Way, BeanProbe> probes;
-    private final Map<Way, PeerFacts> peers;
+    private final Map<ShopWay, BeanProbe> probes;
+    private final Map<ShopWay, PeerFacts> peers;
     private final ShopTables tables;
     private final Map<String, Object> settings;
     private final Lines lines;
@@ -40,13 +40,13 @@ final class ShopRounds {
     private final int senders;
     private final long ms;
     private final long warmUpMs;
-    private final Map<Way, Series> rates = new EnumMap<>(Way.class);
-    private final Map<Way, Series> medians = new EnumMap<>(Way.class);
-    private final Map<Way, Series> tails = new EnumMap<>(Way.class);
+    private final Map<ShopWay, Series> rates = new EnumMap<>(ShopWay.class);
+    private final Map<ShopWay, Series> medians = new EnumMap<>(ShopWay.class);
+    private final Map<ShopWay, Series> tails = new EnumMap<>(ShopWay.class);
 
     ShopRounds(
-            Map<Way, BeanProbe> probes,
-            Map<Way, PeerFacts> peers,
+            Map<ShopWay, BeanProbe> probes,
+            Map<ShopWay, PeerFacts> peers,
             ShopTables tables,
             Options options,
             String on,
@@ -66,20 +66,20 @@ final class ShopRounds {
 
     void run() throws IOException, InterruptedException, SQLException {
         warmUp();
-        List<Way> order = new ArrayList<>(probes.keySet());
+        List<ShopWay> order = new ArrayList<>(probes.keySet());
         for (int round = 1; round <= rounds; round++) {
             lines.progress("round " + round);
-            for (Way way : order) {
+            for (ShopWay way : order) {
                 takeTurn(way);
             }
             Collections.reverse(order);
         }
         tables.audit();
-        print("orders_per_s", rates, Way.SINGLE, 1);
-        print("batched_per_s", rates, Way.BATCHED, BATCH_TARGET);
-        print("latency_p50_us", medians, Way.SINGLE, 1);
-        print("latency_p99_us", tails, Way.SINGLE, 1);
-        print("sagas_per_s", rates, Way.SAGAS, 1);
+        print("orders_per_s", rates, ShopWay.SINGLE, 1);
+        print("batched_per_s", rates, ShopWay.BATCHED, BATCH_TARGET);
+        print("latency_p50_us", medians, ShopWay.SINGLE, 1);
+        print("latency_p99_us", tails, ShopWay.SINGLE, 1);
+        print("sagas_per_s", rates, ShopWay.SAGAS, 1);
     }
 
     /*
@@ -89,8 +89,11 @@ final class ShopRounds {
     private void warmUp() throws IOException, InterruptedException {
         for (int round = 0; round < WARM_UP_ROUNDS; round++) {
             StringBuilder said = new StringBuilder("warming up");
-            for (Way way : probes.keySet()) {
-                int share = way == Way.SINGLE || way == Way.SAGAS ? 1 : way == Way.FLOOR ? 30 : 6;
+            for (ShopWay way : probes.keySet()) {
+                int share =
+                        way == ShopWay.SINGLE || way == ShopWay.SAGAS
+                                ? 1
+                                : way == ShopWay.FLOOR ? 30 : 6;
                 long half = warmUpMs / WARM_UP_ROUNDS / share / 2;
                 said.append(", %s %.0f".formatted(way, probe(way).peak(way.part, senders, half)));
                 if (way.part == Part.QUEUE) {
@@ -103,10 +106,10 @@ final class ShopRounds {
         }
     }
 
-    private void takeTurn(Way way) throws IOException, InterruptedException, SQLException {
+    private void takeTurn(ShopWay way) throws IOException, InterruptedException, SQLException {
         tables.vacuum();
         add(rates, way, probe(way).peak(way.part, senders, ms));
-        if (way.part == Part.QUEUE && way != Way.BATCHED) {
+        if (way.part == Part.QUEUE && way != ShopWay.BATCHED) {
             tables.vacuum();
             double[] latencies = probe(way).tail(way.part, senders, CALM_RATE, ms);
             add(medians, way, latencies[Latencies.PERCENTILES.indexOf("p50")]);
@@ -114,15 +117,15 @@ final class ShopRounds {
         }
     }
 
-    private BeanProbe probe(Way way) {
+    private BeanProbe probe(ShopWay way) {
         return requireNonNull(probes.get(way));
     }
 
-    private static void add(Map<Way, Series> metric, Way way, double value) {
+    private static void add(Map<ShopWay, Series> metric, ShopWay way, double value) {
         metric.computeIfAbsent(way, first -> new Series()).add(value);
     }
 
-    private void print(String metric, Map<Way, Series> all, Way way, double target) {
+    private void print(String metric, Map<ShopWay, Series> all, ShopWay way, double target) {
         Series own = all.get(way);
         if (own == null) {
             return;
@@ -138,7 +141,7 @@ final class ShopRounds {
                                 peer.subject,
                                 own,
                                 other,
-                                peer == Way.FLOOR ? 1 : target,
+                                peer == ShopWay.FLOOR ? 1 : target,
                                 settings);
                     }
                 });

@@ -76,11 +76,11 @@ final class ShopServers implements AutoCloseable {
         return specs.get(Math.min(1, specs.size() - 1));
     }
 
-    BeanProbe probe(Way way) {
+    BeanProbe probe(ShopWay way) {
         return new BeanProbe(way.transport, sender(), way.crossesServers() ? receiver() : sender());
     }
 
-    void start(Database database, List<Way> ways) throws IOException, InterruptedException {
+    void start(Database database, List<ShopWay> ways) throws IOException, InterruptedException {
         Path folder = servers.fresh("shop");
         for (NodeSpec spec : specs) {
             List<Path> wars =
@@ -115,12 +115,12 @@ final class ShopServers implements AutoCloseable {
         }
     }
 
-    private WebArchive archive(NodeSpec spec, List<Way> ways)
+    private WebArchive archive(NodeSpec spec, List<ShopWay> ways)
             throws IOException, InterruptedException {
-        WebArchive war = BeanProbe.archive(root).typesOf(root, Way.APPLICATION);
+        WebArchive war = BeanProbe.archive(root).typesOf(root, ShopWay.APPLICATION);
         // Both peers bring SLF4J, of which the later one stays.
         Map<String, Path> jars = new TreeMap<>();
-        for (Way way : ways) {
+        for (ShopWay way : ways) {
             if (spec.equals(sender()) && !way.library().isEmpty()) {
                 war.typesOf(root, way.transport.substring(0, way.transport.lastIndexOf('.')));
                 for (Path jar : new PeerLibrary(root, way.library()).files().orElseThrow()) {
@@ -141,7 +141,7 @@ final class ShopServers implements AutoCloseable {
     }
 
     private static String exclusion(String bean) {
-        return "<exclude name=\"" + Way.APPLICATION + "." + bean + "\"/>";
+        return "<exclude name=\"" + ShopWay.APPLICATION + "." + bean + "\"/>";
     }
 
     /** Kills the servers, whose data is of no further use. */

@@ -3,7 +3,7 @@ package io.mpreg.bench.database;
 import io.mpreg.bench.beans.app.Part;
 
 /** A way from an order to its rows. */
-enum Way {
+enum ShopWay {
     SINGLE("mpreg", "SingleOrders", Part.QUEUE),
     BATCHED("mpreg", "BatchedOrders", Part.QUEUE),
     SCHEDULER("db-scheduler", "scheduler.ScheduledOrders", Part.QUEUE),
@@ -12,7 +12,7 @@ enum Way {
     SAGAS("mpreg", "Sagas", Part.CALL),
     DBOS("dbos", "dbos.DbosSagas", Part.CALL);
 
-    static final String APPLICATION = Way.class.getPackageName() + ".app";
+    static final String APPLICATION = ShopWay.class.getPackageName() + ".app";
 
     final String subject;
     final String transport;
@@ -20,9 +20,9 @@ enum Way {
     /** A queue's order counts at its invoice, and a call when it returns. */
     final Part part;
 
-    Way(String subject, String transport, Part part) {
+    ShopWay(String subject, String transport, Part part) {
         this.subject = subject;
-        this.transport = Way.class.getPackageName() + ".app." + transport;
+        this.transport = ShopWay.class.getPackageName() + ".app." + transport;
         this.part = part;
     }
 
