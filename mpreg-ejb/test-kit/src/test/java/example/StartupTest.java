@@ -94,12 +94,11 @@ class StartupTest {
                     led.await();
                 }
                 case "call" -> {
-                    while (mpreg.rpc().functions("price").isEmpty()) {
-                        Thread.onSpinWait();
-                    }
+                    awaitProvider();
                     var unused = mpreg.rpc().call("price");
                 }
                 default -> {
+                    awaitProvider();
                     String id = mpreg.rpc().submit(RpcRequest.of(Command.of("step", "price")));
                     while (mpreg.rpc().result(id).isEmpty()) {
                         Thread.sleep(20);
@@ -107,6 +106,13 @@ class StartupTest {
                 }
             }
             ready = true;
+        }
+
+        /* A step without a provider would wait for the kit's clock, which stands still meanwhile. */
+        private void awaitProvider() {
+            while (mpreg.rpc().functions("price").isEmpty()) {
+                Thread.onSpinWait();
+            }
         }
 
         private boolean migrate() throws InterruptedException {

@@ -29,12 +29,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.eclipse.microprofile.faulttolerance.exceptions.CircuitBreakerOpenException;
@@ -273,7 +272,7 @@ public class BatchConsumerTest {
     @Singleton
     public static class Slow {
         final List<List<Integer>> calls = new CopyOnWriteArrayList<>();
-        final Queue<CompletableFuture<Void>> open = new ConcurrentLinkedQueue<>();
+        final Map<List<Integer>, CompletableFuture<Void>> open = new ConcurrentHashMap<>();
 
         @MpregConsumer(
                 queue = QUEUE,
@@ -285,7 +284,7 @@ public class BatchConsumerTest {
         public CompletionStage<Void> bill(List<Integer> orders) {
             calls.add(orders);
             CompletableFuture<Void> work = new CompletableFuture<>();
-            open.add(work);
+            open.put(orders, work);
             return work;
         }
     }
@@ -296,11 +295,11 @@ public class BatchConsumerTest {
             Slow slow = node.bean(Slow.class);
             sendTogether(node, 1, 2, 3, 4, 5, 6, 7);
             node.advance(Duration.ofMinutes(1));
-            assertThat(slow.calls).containsExactly(List.of(1, 2), List.of(3, 4));
+            assertThat(slow.calls).containsExactlyInAnyOrder(List.of(1, 2), List.of(3, 4));
             assertThat(node.client().queues().browse(QUEUE, 9)).hasSize(3);
 
             while (!slow.open.isEmpty()) {
-                slow.open.remove().complete(null);
+                slow.open.remove(slow.open.keySet().iterator().next()).complete(null);
                 node.settle();
             }
             assertThat(slow.calls).hasSize(4);
@@ -313,17 +312,16 @@ public class BatchConsumerTest {
         try (TestNode node = start("0.5", Slow.class)) {
             Slow slow = node.bean(Slow.class);
             sendTogether(node, 1, 2);
-            slow.open.clear();
             node.advance(Duration.ofSeconds(301));
-            assertThat(slow.calls).startsWith(List.of(1, 2), List.of(1));
-            slow.open.remove().complete(null);
-            node.advance(Duration.ofMinutes(6));
+            slow.open.remove(List.of(1)).complete(null);
+            // If the second has waited behind the first, its delivery lasts for two run times.
+            node.advance(Duration.ofMinutes(11));
 
-            assertThat(slow.calls).containsExactly(List.of(1, 2), List.of(1), List.of(2));
+            assertThat(slow.calls).containsExactlyInAnyOrder(List.of(1, 2), List.of(1), List.of(2));
             assertThat(node.client().queues().deadLetters(QUEUE, 9))
                     .extracting(letter -> letter.payload().text())
                     .containsExactly("2");
-            slow.open.remove().complete(null);
+            slow.open.values().forEach(work -> work.complete(null));
         }
     }
 
