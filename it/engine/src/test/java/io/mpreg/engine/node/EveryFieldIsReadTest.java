@@ -50,6 +50,9 @@ class EveryFieldIsReadTest {
                     Map.entry("name", "'one'"),
                     Map.entry("commands", "[{'name':'one','function':'mpreg.echo'}]"),
                     Map.entry("operation", "'INCREMENT'"),
+                    Map.entry(
+                            "operations",
+                            "[{'operation':'01ARZ3NDEKTSV4RRFFQ69G5FAV','kind':'SEND','target':'orders','payload':1}]"),
                     Map.entry("type", "'SET'"),
                     Map.entry("action", "'KEEP'"),
                     Map.entry("delivery", "'none'"),
