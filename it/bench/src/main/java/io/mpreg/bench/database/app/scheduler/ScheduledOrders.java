@@ -46,7 +46,7 @@ public class ScheduledOrders implements Transport {
                                 (instance, context) ->
                                         (done, row) -> books.bill(instance.getData(), row::remove));
         scheduler =
-                Scheduler.create(books.source(), task)
+                Scheduler.create(ManagedCommits.of(books.source()), task)
                         .schedulerName(new SchedulerName.Fixed("shop"))
                         .threads(Billing.THREADS)
                         .executorService(Executors.newFixedThreadPool(Billing.THREADS, threads))
