@@ -79,7 +79,10 @@ public final class JdbcOutbox {
                         clock,
                         settings.takeover());
         // Servers with the same addresses of a node share their rows.
-        this.memory = new RowsInMemory(application.settings().remote().isEmpty());
+        this.memory =
+                new RowsInMemory(
+                        application.settings().remote().isEmpty(),
+                        OwnerCommits.of(node.host(), table.owner()));
         this.inbox = new InboxTable(clock, settings.retention());
         this.database =
                 new Database(
@@ -109,7 +112,9 @@ public final class JdbcOutbox {
                         node.application().settings().edition());
         this.loop = new RelayLoop(application.context(), this::step);
         this.monitor =
-                node.monitor("outbox", new OutboxMonitor(database, table, node::connectedClient));
+                node.monitor(
+                        "outbox",
+                        new OutboxMonitor(database, table, memory, node::connectedClient));
         this.nextPurge = threads.millis();
         this.nextCount = nextPurge + HOUSEKEEPING_MS;
     }

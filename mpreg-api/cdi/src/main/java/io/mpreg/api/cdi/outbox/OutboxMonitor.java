@@ -39,6 +39,7 @@ final class OutboxMonitor implements MonitorLoop.Source {
 
     private final Database database;
     private final OutboxTable table;
+    private final RowsInMemory memory;
     private final Supplier<Optional<MpregClient>> node;
     private final ReentrantLock sending = new ReentrantLock();
     private volatile @Nullable OutboxState state;
@@ -49,10 +50,15 @@ final class OutboxMonitor implements MonitorLoop.Source {
     private boolean ended;
     private boolean warned;
 
-    OutboxMonitor(Database database, OutboxTable table, Supplier<Optional<MpregClient>> node) {
+    OutboxMonitor(
+            Database database,
+            OutboxTable table,
+            RowsInMemory memory,
+            Supplier<Optional<MpregClient>> node) {
         this.node = node;
         this.database = database;
         this.table = table;
+        this.memory = memory;
     }
 
     @Override
@@ -73,7 +79,7 @@ final class OutboxMonitor implements MonitorLoop.Source {
             retried = request.id();
         }
         state = database.local(open -> new OutboxState(origins(open), refusals(open), retried));
-        return MonitorReading.healthy();
+        return MonitorReading.healthy().with("overflows", (double) memory.overflows());
     }
 
     /**

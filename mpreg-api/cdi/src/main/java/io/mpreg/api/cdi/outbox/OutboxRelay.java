@@ -224,7 +224,10 @@ final class OutboxRelay {
             long searched = millis.getAsLong();
             nextSearch = searched + Math.min(MAX_REST_MS, 3 * (searched - now));
         }
-        int locked = table.lock(connection, database.dialect(), heads(ready));
+        int locked =
+                restIsInMemory && areYoung(ready)
+                        ? table.lockOwn(connection, database.dialect(), heads(ready))
+                        : table.lock(connection, database.dialect(), heads(ready));
         int finished = transfer(connection, node, ready.subList(0, locked));
         return new Batch(
                 found.isPresent(),

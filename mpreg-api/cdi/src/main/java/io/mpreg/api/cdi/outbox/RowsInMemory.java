@@ -12,7 +12,8 @@ import java.util.TreeMap;
  * for them. A copy is no proof of its row, which a savepoint or a deadlock may have undone, so the
  * relay still locks that row.
  *
- * <p>A row that does not fit is only in the table, and the relay then searches.
+ * <p>A row that does not fit is only in the table, and the relay then searches. So it does after a
+ * commit of another deployment of the same owner.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -23,17 +24,24 @@ final class RowsInMemory {
     /** The time for which committed rows wait for an earlier one whose commit is under way. */
     static final long PATIENCE_MS = 25;
 
-    private static final System.Logger LOG = System.getLogger(RowsInMemory.class.getName());
     private static final long NEVER = Long.MAX_VALUE;
 
     private final boolean used;
+    private final OwnerCommits all;
     private final TreeMap<Long, Copy> copies = new TreeMap<>();
     private long bytes;
 
-    /** The transactions that have had a row without a copy, and those of them that are open. */
+    /** The rows that have found no room. */
     private long overflows;
 
+    /** The open transactions that have a row without a copy. */
     private int overflowing;
+
+    private long ownBegun;
+    private long ownEnded;
+
+    /** The commits of other deployments that had ended at the last search. */
+    private long othersSeen;
 
     /** Whether the table may have a committed row of this application that has no copy. */
     private boolean incomplete;
@@ -54,8 +62,13 @@ final class RowsInMemory {
      *
      * @param used false if other servers write rows that this relay must send in order with its own
      */
-    RowsInMemory(boolean used) {
+    RowsInMemory(boolean used, OwnerCommits all) {
         this.used = used;
+        this.all = all;
+    }
+
+    synchronized long overflows() {
+        return overflows;
     }
 
     boolean isUsed() {
@@ -72,6 +85,7 @@ final class RowsInMemory {
         void add(Head head, Identity caller, byte[] body) {
             synchronized (RowsInMemory.this) {
                 if (overflowed || copies.size() >= MAX_ROWS || bytes + body.length > MAX_BYTES) {
+                    overflows++;
                     addWithoutCopy();
                 } else if (state != State.ENDED) {
                     remove(head.sequence());
@@ -88,11 +102,6 @@ final class RowsInMemory {
                 if (state != State.ENDED && !overflowed) {
                     overflowed = true;
                     overflowing++;
-                    overflows++;
-                    LOG.log(
-                            System.Logger.Level.TRACE,
-                            "{0} transactions have left their rows to a search of the outbox",
-                            overflows);
                 }
             }
         }
@@ -101,6 +110,8 @@ final class RowsInMemory {
             synchronized (RowsInMemory.this) {
                 if (state == State.OPEN) {
                     state = State.COMMITTING;
+                    ownBegun++;
+                    all.begun().incrementAndGet();
                 }
             }
         }
@@ -111,8 +122,15 @@ final class RowsInMemory {
                 if (state == State.ENDED) {
                     return false;
                 }
+                if (committed) {
+                    committing();
+                }
                 // A commit that has failed on its way may still have reached the database.
-                boolean possible = committed || state == State.COMMITTING;
+                boolean possible = state == State.COMMITTING;
+                if (possible) {
+                    ownEnded++;
+                    all.ended().incrementAndGet();
+                }
                 state = State.ENDED;
                 overflowing -= overflowed ? 1 : 0;
                 incomplete |= possible && (overflowed || !committed);
@@ -143,12 +161,16 @@ final class RowsInMemory {
     synchronized boolean searchBegins() {
         boolean complete = isComplete();
         incomplete = false;
+        othersSeen = all.ended().get() - ownEnded;
         blockedSince = NEVER;
         return complete;
     }
 
     private boolean isComplete() {
-        return used && !incomplete && overflowing == 0;
+        return used
+                && !incomplete
+                && overflowing == 0
+                && all.begun().get() - ownBegun == othersSeen;
     }
 
     /**

@@ -72,7 +72,7 @@ abstract class OutboxFixture {
     }
 
     final OutboxRelay relay(OutboxTable of, Edition edition) {
-        return relay(of, new RowsInMemory(false), edition);
+        return relay(of, new RowsInMemory(false, new OwnerCommits()), edition);
     }
 
     final OutboxRelay relay(OutboxTable of, RowsInMemory memory, Edition edition) {

@@ -26,7 +26,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ValueSource(strings = {"h2", "derby", "postgresql", "mariadb"})
 @Tag("external")
 class OutboxMonitorTest extends OutboxFixture {
-    private final OutboxMonitor monitor = new OutboxMonitor(database, table, Optional::empty);
+    private final OutboxMonitor monitor =
+            new OutboxMonitor(
+                    database, table, new RowsInMemory(false, new OwnerCommits()), Optional::empty);
 
     OutboxMonitorTest(String product) {
         super(product);

@@ -166,7 +166,12 @@ class OutboxTablesTest extends OutboxFixture {
         drain(heir);
         assertThat(node.delivered).containsExactly("q 3", "q 5", "q 1");
 
-        OutboxMonitor monitor = new OutboxMonitor(database, table, Optional::empty);
+        OutboxMonitor monitor =
+                new OutboxMonitor(
+                        database,
+                        table,
+                        new RowsInMemory(false, new OwnerCommits()),
+                        Optional::empty);
         monitor.read();
         assertThat(monitor.outbox().orElseThrow().refusals()).hasSize(1);
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.cdi.node.ApplicationHost;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.QueueMessage;
 import java.lang.reflect.InvocationTargetException;
@@ -18,6 +19,7 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ValueSource(strings = {"h2", "derby", "postgresql", "mariadb"})
 @Tag("external")
 class RowsInMemoryTest extends OutboxFixture {
-    private final RowsInMemory memory = new RowsInMemory(true);
+    private final RowsInMemory memory = deployment();
     private final OutboxRelay direct = relay(table, memory, Edition.DEFAULT);
 
     /** The statements that the relay has prepared. */
@@ -44,6 +46,10 @@ class RowsInMemoryTest extends OutboxFixture {
     void catchUp() {
         drain(direct);
         server.pool = () -> recording(server.connect());
+    }
+
+    private RowsInMemory deployment() {
+        return new RowsInMemory(true, OwnerCommits.of(ApplicationHost.SERVER, table.owner()));
     }
 
     private Connection recording(Connection real) {
@@ -66,9 +72,14 @@ class RowsInMemoryTest extends OutboxFixture {
     /** A transaction of the application. */
     private final class Sender {
         final Connection connection = server.connect();
-        final RowsInMemory.Writer copies = memory.new Writer();
+        final RowsInMemory.Writer copies;
 
         Sender() throws SQLException {
+            this(memory);
+        }
+
+        Sender(RowsInMemory of) throws SQLException {
+            copies = of.new Writer();
             connection.setAutoCommit(false);
         }
 
@@ -134,6 +145,9 @@ class RowsInMemoryTest extends OutboxFixture {
         sender.commit();
         now.addAndGet(RelayLoop.POLL_MS);
         direct.relay(this::deliver);
+        assertThat(statements.stream().anyMatch(sql -> sql.startsWith("UPDATE")))
+                .as("a lock for each row")
+                .isEqualTo(database.dialect() != Dialect.POSTGRESQL);
         assertThat(hasSearched()).isTrue();
 
         drain(direct);
@@ -208,6 +222,34 @@ class RowsInMemoryTest extends OutboxFixture {
     }
 
     @Test
+    void theRowOfAVersionBesideItIsNotOvertakenAndThenTheSearchesEnd() throws Exception {
+        new Sender(deployment()).send(1).commit();
+        new Sender().send(2).commit();
+        drain(direct);
+        assertThat(node.delivered).containsExactly("q 1", "q 2");
+
+        assertThat(hasSearched()).isTrue();
+        new Sender().send(3).commit();
+        drain(direct);
+        assertThat(node.delivered).endsWith("q 3");
+        assertThat(hasSearched()).isFalse();
+    }
+
+    @Test
+    void theRowOfAVersionWhoseCommitOutlastsASearchIsNotOvertaken() throws Exception {
+        // Its search would wait for the open transaction.
+        assumeTrue(database.dialect() != Dialect.DERBY);
+        Sender other = new Sender(deployment()).send(1);
+        other.copies.committing();
+        drain(direct);
+        other.store();
+        new Sender().send(2).commit();
+        drain(direct);
+        other.copies.end(true);
+        assertThat(node.delivered).containsExactly("q 1", "q 2");
+    }
+
+    @Test
     void aRefusedRowIsNotOvertakenAndThenTheSearchesEnd() throws Exception {
         node.refusals.put("q", ErrorCode.LIMIT_REACHED);
         new Sender().send(1).commit();
@@ -270,6 +312,8 @@ class RowsInMemoryTest extends OutboxFixture {
         drain(direct);
         assertThat(hasSearched()).isTrue();
         assertThat(node.delivered).hasSize(12).startsWith("q 1").endsWith("q 2", "q 3");
+        assertThat(new OutboxMonitor(database, table, memory, Optional::empty).read().values())
+                .containsEntry("overflows", 3.0);
     }
 
     @Test
