@@ -190,13 +190,28 @@ record InboxTable(InstantSource clock, Duration retention) {
         }
     }
 
-    /**
-     * Deletes the oldest expired rows, and returns whether there may be more. It deletes them by
-     * their keys, because InnoDB locks every row that a search passes, and waits for the row of a
-     * running consumer among them.
-     */
+    /** Deletes the oldest expired rows, and returns whether there may be more. */
     boolean purge(Connection connection, Dialect dialect) throws SQLException {
         long now = clock.millis();
+        if (dialect != Dialect.POSTGRESQL) {
+            return purgeByKeys(connection, dialect, now);
+        }
+        // With a join or a plain EXPIRES, old statistics can make it read all expired rows.
+        try (PreparedStatement delete =
+                connection.prepareStatement(
+                        "DELETE FROM MPREG_INBOX WHERE EXPIRES + 0 <= ? AND ID = ANY (ARRAY(SELECT ID FROM MPREG_INBOX WHERE EXPIRES <= ? ORDER BY EXPIRES"
+                                + dialect.limit(PURGE_ROWS)
+                                + "))")) {
+            limitTime(delete, dialect);
+            delete.setLong(1, now);
+            delete.setLong(2, now);
+            return delete.executeUpdate() >= PURGE_ROWS;
+        }
+    }
+
+    /* InnoDB locks every row that a search passes, and waits for the row of a running consumer among them. */
+    private static boolean purgeByKeys(Connection connection, Dialect dialect, long now)
+            throws SQLException {
         List<Key> expired = expired(connection, dialect, now);
         if (expired.isEmpty()) {
             return false;

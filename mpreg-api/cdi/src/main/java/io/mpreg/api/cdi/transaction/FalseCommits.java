@@ -1,5 +1,7 @@
 package io.mpreg.api.cdi.transaction;
 
+import static java.util.Map.entry;
+
 import io.mpreg.api.cdi.bean.ServerInternals;
 import io.mpreg.wire.text.LogText;
 import java.lang.reflect.InvocationTargetException;
@@ -42,17 +44,21 @@ final class FalseCommits {
 
     /** The way from an enlisted resource to its driver's connection: a field for each class. */
     private static final Map<String, String> TOWARDS_CONNECTION =
-            Map.of(
-                    "com.ibm.ws.Transaction.JTA.JTAResourceBase", "_resource",
-                    "com.ibm.ejs.j2c.LocalTransactionWrapper", "mcWrapper",
-                    "com.ibm.ejs.j2c.XATransactionWrapper", "mcWrapper",
-                    "com.ibm.ejs.j2c.MCWrapper", "mc",
-                    "com.ibm.ws.rsadapter.impl.WSRdbManagedConnectionImpl", "sqlConn",
-                    "org.jboss.jca.core.tx.jbossts.LocalXAResourceImpl", "cl",
-                    "org.jboss.jca.core.tx.jbossts.XAResourceWrapperImpl", "xaResource",
-                    "org.jboss.jca.core.connectionmanager.listener.AbstractConnectionListener",
-                            "managedConnection",
-                    "org.jboss.jca.adapters.jdbc.BaseWrapperManagedConnection", "con");
+            Map.ofEntries(
+                    entry("com.ibm.ws.Transaction.JTA.JTAResourceBase", "_resource"),
+                    entry("com.ibm.ejs.j2c.LocalTransactionWrapper", "mcWrapper"),
+                    entry("com.ibm.ejs.j2c.XATransactionWrapper", "mcWrapper"),
+                    entry("com.ibm.ejs.j2c.MCWrapper", "mc"),
+                    entry("com.ibm.ws.rsadapter.impl.WSRdbManagedConnectionImpl", "sqlConn"),
+                    entry("org.jboss.jca.core.tx.jbossts.LocalXAResourceImpl", "cl"),
+                    entry("org.jboss.jca.core.tx.jbossts.XAResourceWrapperImpl", "xaResource"),
+                    entry(
+                            "org.jboss.jca.core.connectionmanager.listener.AbstractConnectionListener",
+                            "managedConnection"),
+                    entry("org.jboss.jca.adapters.jdbc.BaseWrapperManagedConnection", "con"),
+                    entry("io.agroal.narayana.LocalXAResource", "transactionAware"),
+                    entry("io.agroal.narayana.BaseXAResource", "transactionAware"),
+                    entry("io.agroal.pool.ConnectionHandler", "connection"));
 
     /** The packages of those wrappers, where an unknown class hides the connection. */
     private static final Pattern SERVER_WRAPPER =
