@@ -204,6 +204,23 @@ public class BatchConsumerTest {
         }
     }
 
+    @Singleton
+    public static class Forgetful {
+        @MpregConsumer(queue = QUEUE)
+        public void bill(List<Integer> orders) {}
+    }
+
+    @Test
+    void aListWithoutTheAnnotationIsToldOfIt() {
+        try (LogLines log = new LogLines("io.mpreg.engine");
+                TestNode node = start("0.5", Forgetful.class)) {
+            sendTogether(node, 1);
+
+            assertThat(node.takeFailures()).hasSize(1);
+            assertThat(log.with("needs @MpregBatch")).hasSize(1);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"0.4, 1", "0.5, 4"})
     void aRejectionByTheMethodHitsOneMessageAndRollsItsBatchBack(String edition, int calls) {

@@ -222,9 +222,17 @@ public final class Settlements {
                     LogText.message(error),
                     wait == 0
                             ? "It is not delivered again; correct its sender"
-                            : "Such messages wait for another consumer, and become dead letters after mpreg.queue.unreadable-wait. Deploy a version that can read them, or edit or remove them");
+                            : "Such messages wait for another consumer, and become dead letters after mpreg.queue.unreadable-wait. Deploy a version that can read them, or edit or remove them"
+                                    + batchAdvice(error));
         }
         return all -> all.unreadable(delivery, error, wait);
+    }
+
+    /* The text of its error is all that a queue knows of a consumer's type. */
+    private static String batchAdvice(String error) {
+        return error.contains(" cannot become a java.util.List<")
+                ? ". A method that is meant to get several messages in a list needs @MpregBatch"
+                : "";
     }
 
     private static boolean isGarbage(LocalDelivery delivery) {
