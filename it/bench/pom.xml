@@ -64,16 +64,6 @@
       <artifactId>jakarta.jakartaee-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.eclipse.microprofile.reactive.messaging</groupId>
-      <artifactId>microprofile-reactive-messaging-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.eclipse.microprofile.reactive-streams-operators</groupId>
-      <artifactId>microprofile-reactive-streams-operators-api</artifactId>
-      <version>${microprofile.reactive.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
       <groupId>org.eclipse.microprofile.config</groupId>
       <artifactId>microprofile-config-api</artifactId>
     </dependency>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A member of Hazelcast in the workloads beans, jcache and sessions: its defaults, on the loopback address only. -->
+<!-- A member of Hazelcast in the workloads beans and sessions: its defaults, on the loopback address only. -->
 <hazelcast xmlns="http://www.hazelcast.com/schema/config">
   <cluster-name>mpreg-bench</cluster-name>
   <properties>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A node of Infinispan in the workloads beans, jcache and sessions. All caches are replicated, and synchronous. -->
+<!-- A node of Infinispan in the workload beans. Its cache is replicated, and synchronous. -->
 <infinispan>
   <jgroups>
     <!-- Its own stack for TCP, on the loopback address and with a list of members instead of multicast. -->
@@ -14,22 +14,11 @@
     <serialization marshaller="org.infinispan.commons.marshall.JavaSerializationMarshaller">
       <allow-list>
         <regex>java\.(lang|util)\..*</regex>
-        <regex>io\.mpreg\.bench\.(jcache|beans)\..*</regex>
+        <regex>io\.mpreg\.bench\.beans\..*</regex>
         <regex>java\.(math|time)\..*</regex>
       </allow-list>
     </serialization>
-    <!-- Nobody can change a string or a number, so these caches keep the objects. -->
-    <replicated-cache name="strings"><encoding media-type="application/x-java-object"/></replicated-cache>
-    <replicated-cache name="written"><encoding media-type="application/x-java-object"/></replicated-cache>
-    <replicated-cache name="counters"><encoding media-type="application/x-java-object"/></replicated-cache>
-    <!-- Its users keep records as objects too, and take care not to change the lists in them. -->
+    <!-- Its users keep records as objects, and take care not to change the lists in them. -->
     <replicated-cache name="records"><encoding media-type="application/x-java-object"/></replicated-cache>
-    <replicated-cache name="objects">
-      <encoding>
-        <key media-type="application/x-java-object"/>
-        <value media-type="application/x-java-serialized-object"/>
-      </encoding>
-    </replicated-cache>
-    <replicated-cache-configuration name="com.ibm.ws.session.*"/>
   </cache-container>
 </infinispan>

@@ -2,41 +2,20 @@ package io.mpreg.bench;
 
 import io.mpreg.bench.backup.BackupWorkload;
 import io.mpreg.bench.beans.BeansWorkload;
-import io.mpreg.bench.cache.CacheWorkload;
-import io.mpreg.bench.cache.ClusterCacheWorkload;
-import io.mpreg.bench.cluster.ClusterWorkload;
 import io.mpreg.bench.database.DatabaseWorkload;
 import io.mpreg.bench.federation.FederationWorkload;
 import io.mpreg.bench.footprint.FootprintWorkload;
-import io.mpreg.bench.gate.GateWorkload;
-import io.mpreg.bench.jcache.JCacheWorkload;
-import io.mpreg.bench.jcache.SessionsWorkload;
 import io.mpreg.bench.jms.JmsWorkload;
-import io.mpreg.bench.locks.LocksWorkload;
-import io.mpreg.bench.monitor.ConnectionsWorkload;
-import io.mpreg.bench.monitor.MonitorCostWorkload;
-import io.mpreg.bench.monitor.ScrapeWorkload;
-import io.mpreg.bench.monitor.SystemsWorkload;
 import io.mpreg.bench.pubsub.SocketWorkload;
-import io.mpreg.bench.pubsub.local.InVmWorkload;
-import io.mpreg.bench.queue.DepthWorkload;
-import io.mpreg.bench.queue.DistanceWorkload;
-import io.mpreg.bench.queue.LatencyWorkload;
 import io.mpreg.bench.queue.OverloadWorkload;
 import io.mpreg.bench.queue.QueueWorkload;
 import io.mpreg.bench.queue.ReplicatedQueueWorkload;
-import io.mpreg.bench.queue.RoutedWorkload;
-import io.mpreg.bench.reactive.ReactiveWorkload;
 import io.mpreg.bench.router.RouterWorkload;
 import io.mpreg.bench.rpc.CallWorkload;
-import io.mpreg.bench.rpc.GraphWorkload;
-import io.mpreg.bench.rpc.TriggerWorkload;
 import io.mpreg.bench.server.StartMode;
+import io.mpreg.bench.sessions.SessionsWorkload;
 import io.mpreg.bench.slow.SlowWorkload;
 import io.mpreg.bench.stream.StreamWorkload;
-import io.mpreg.bench.topics.TopicsWorkload;
-import io.mpreg.bench.transactions.CostWorkload;
-import io.mpreg.bench.workflow.WorkflowWorkload;
 import io.mpreg.faults.cluster.ClusterFaultsWorkload;
 import io.mpreg.faults.cluster.FaultsWorkload;
 import io.mpreg.faults.cluster.ReplicatedKillWorkload;
@@ -77,9 +56,6 @@ public final class Workloads {
                             .on("liberty", StartMode.ARCHIVED)
                             .beside("nats jnats redis artemis rabbitmq")
                             .takes("rounds seconds warm-up bytes window streams ways"),
-                    WorkloadSpec.of("pubsub-invm", InVmWorkload::new)
-                            .beside("submission-publisher vertx")
-                            .takes("rounds messages bytes"),
                     WorkloadSpec.of("slow-subscriber", SlowWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .takes("rounds messages rate deaf"),
@@ -91,99 +67,34 @@ public final class Workloads {
                             .on("liberty", StartMode.BRIEF)
                             .beside("nats rabbitmq")
                             .takes("rounds seconds warm-up ways bytes in-flight port witness"),
-                    WorkloadSpec.of("queue-distance", DistanceWorkload::new)
-                            .on("mixed", StartMode.BRIEF)
-                            .takes("rounds seconds warm-up ways ear port mpreg.*"),
-                    WorkloadSpec.of("queue-latency", LatencyWorkload::new)
-                            .beside("raw-force artemis")
-                            .takes("rounds sends bytes"),
-                    WorkloadSpec.of("queue-routed", RoutedWorkload::new)
-                            .takes("rounds seconds warm-up queues topics bytes in-flight"),
-                    WorkloadSpec.of("queue-depth", DepthWorkload::new)
-                            .takes("rounds depth messages bytes"),
                     WorkloadSpec.of("stream", StreamWorkload::new)
                             .on("liberty", StartMode.ARCHIVED)
                             .beside("kafka nats rabbitmq")
                             .takes("rounds seconds warm-up parts bytes in-flight messages")
                             .takes("retained retained-bytes port"),
-                    WorkloadSpec.of("transaction-cost", CostWorkload::new)
-                            .on("wildfly", StartMode.BRIEF)
-                            .beside("artemis")
-                            .takes("rounds database threads ms bytes port mpreg.*"),
                     WorkloadSpec.of("jms", JmsWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .beside("liberty-engine artemis")
                             .takes("rounds seconds warm-up parts senders concurrency bytes depth")
                             .takes("database port mpreg.*"),
-                    WorkloadSpec.of("reactive", ReactiveWorkload::new)
-                            .on("liberty", StartMode.BRIEF)
-                            .takes("rounds warm-up messages parts bytes port mpreg.*"),
                     WorkloadSpec.of("overload", OverloadWorkload::new)
                             .takes("on way rounds seconds times bytes depth"),
                     WorkloadSpec.of("rpc", CallWorkload::new)
                             .on("liberty", StartMode.ARCHIVED)
                             .beside("nats vertx rabbitmq")
                             .takes("rounds seconds warm-up bytes callers calls streams ways"),
-                    WorkloadSpec.of("rpc-topic", TriggerWorkload::new)
-                            .on("liberty", StartMode.BRIEF)
-                            .takes("rounds seconds callers guaranteed"),
-                    WorkloadSpec.of("rpc-graph", root -> new GraphWorkload())
-                            .beside("level-by-level")
-                            .takes("rounds runs seed"),
-                    WorkloadSpec.of("workflow", WorkflowWorkload::new)
-                            .on("liberty", StartMode.BRIEF)
-                            .takes(
-                                    "rounds seconds warm-up parts callers backlog waiting restarts heap")
-                            .takes("results port mpreg.*"),
                     WorkloadSpec.of("federation", FederationWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .beside("nats rabbitmq")
                             .takes("rounds seconds warmup nodes subscribers messages")
                             .takes("bytes samples window over port mpreg.*"),
-                    WorkloadSpec.of("cluster", ClusterWorkload::new)
-                            .on("liberty", StartMode.BRIEF)
-                            .beside("vertx hazelcast artemis")
-                            .takes(
-                                    "rounds seconds warmup part bytes callers calls window over port"),
-                    WorkloadSpec.of("cluster-cache", ClusterCacheWorkload::new)
-                            .on("liberty", StartMode.BRIEF)
-                            .takes("rounds puts operations reads port mpreg.*"),
-                    WorkloadSpec.of("locks", LocksWorkload::new)
-                            .on("liberty", StartMode.BRIEF)
-                            .beside("hazelcast")
-                            .takes("rounds seconds warm-up parts callers schedules period")
-                            .takes("port mpreg.*"),
-                    WorkloadSpec.of("cache", CacheWorkload::new)
-                            .beside("caffeine hazelcast redis")
-                            .takes("rounds keys operations monitor"),
-                    WorkloadSpec.of("jcache", JCacheWorkload::new)
-                            .onlyOn("liberty", StartMode.BRIEF)
-                            .beside("caffeine hazelcast infinispan")
-                            .takes("rounds seconds warm-up parts threads port mpreg.*"),
                     WorkloadSpec.of("sessions", SessionsWorkload::new)
                             .onlyOn("liberty", StartMode.BRIEF)
                             .beside("hazelcast")
                             .takes(
                                     "rounds seconds warm-up nodes connections sessions port mpreg.*"),
-                    WorkloadSpec.of("topics", TopicsWorkload::new)
-                            .beside("artemis")
-                            .takes("rounds millis patterns words topics"),
                     WorkloadSpec.of("router", root -> new RouterWorkload())
                             .takes("rounds patterns words topics"),
-                    WorkloadSpec.of("gate", GateWorkload::new)
-                            .on("liberty", StartMode.BRIEF)
-                            .takes("rounds millis way"),
-                    WorkloadSpec.of("systems", SystemsWorkload::new)
-                            .on("liberty", StartMode.BRIEF)
-                            .takes("operations port"),
-                    WorkloadSpec.of("connections", ConnectionsWorkload::new)
-                            .on("liberty", StartMode.BRIEF)
-                            .takes("rounds seconds warm-up applications port"),
-                    WorkloadSpec.of("scrape", ScrapeWorkload::new)
-                            .on("liberty", StartMode.BRIEF)
-                            .takes("rounds queues port"),
-                    WorkloadSpec.of("monitor-cost", MonitorCostWorkload::new)
-                            .takes("rounds messages queued bytes queued-bytes"),
                     WorkloadSpec.of("footprint", FootprintWorkload::new)
                             .on("liberty", StartMode.STANDARD)
                             .takes("rounds clients subscriptions classes"),

@@ -33,7 +33,7 @@ class WorkloadsTest {
         check("federation", "--set", "mpreg.node.memory=1g", "--peers", "NATS, rabbitmq");
         assertThatThrownBy(() -> check("rpc", "--set", "caller=1"))
                 .hasMessageContainingAll("no setting 'caller'", "callers");
-        assertThatThrownBy(() -> check("cache", "--set", "on=wildfly"))
+        assertThatThrownBy(() -> check("router", "--set", "on=wildfly"))
                 .hasMessageContaining("no setting 'on'");
         assertThatThrownBy(() -> check("rpc", "--peers", "nats,kafka"))
                 .hasMessageContaining("no peer 'kafka'");

@@ -20,8 +20,9 @@ final class Quantities {
         String suffix = result.metric().substring(result.metric().lastIndexOf('_') + 1);
         return switch (suffix) {
             case "bytes" ->
-                    scaled(result.median())
-                            + (rounded(result.median()).doubleValue() < 1e3 ? " B" : "B");
+                    rounded(result.median()).doubleValue() < 1e3
+                            ? digits(result.median()) + " bytes"
+                            : digits(result.median() / 1024) + " KiB";
             case "us" ->
                     rounded(result.median()).doubleValue() < 1e3
                             ? digits(result.median()) + " µs"
@@ -33,13 +34,13 @@ final class Quantities {
         };
     }
 
-    /** Returns three significant digits, with k or M for large values. */
+    /** Returns three significant digits, in millions or with commas between the thousands. */
     static String scaled(double value) {
         double size = rounded(value).abs().doubleValue();
         if (size >= 1e6) {
-            return digits(value / 1e6) + " M";
+            return digits(value / 1e6) + " million";
         }
-        return size >= 1e3 ? digits(value / 1e3) + " k" : digits(value);
+        return size >= 1e3 ? String.format(Locale.ROOT, "%,.0f", rounded(value)) : digits(value);
     }
 
     static String ratio(double value) {

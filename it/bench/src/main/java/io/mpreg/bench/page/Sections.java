@@ -23,38 +23,23 @@ final class Sections {
 
     String table() {
         StringBuilder table =
-                new StringBuilder(
-                        row(
-                                "figure",
-                                "MPREG on Liberty",
-                                "on WildFly",
-                                "peer",
-                                "its figure",
-                                "ratio on Liberty",
-                                "on WildFly"));
-        table.append("|---|--:|--:|---|--:|--:|--:|\n");
+                new StringBuilder(row("figure", "MPREG", "peer", "ratio on Liberty", "on WildFly"));
+        table.append("|---|--:|---|--:|--:|\n");
         for (Figure figure : figures) {
             String title = figure.spec().title() + " (`" + figure.spec().workload() + "`)";
-            String own =
-                    byServer(
-                            figure,
-                            run ->
-                                    unbroken(
-                                            Quantities.of(figure.own(run))
-                                                    + (figure.hasServer() ? "" : " †")));
+            String own = unbroken(Quantities.of(figure.own(figure.first())));
             if (figure.peers().isEmpty()) {
-                table.append(row(title, own, "", "", "", ""));
+                table.append(row(title, own, "", "", ""));
             }
             for (Line peer : figure.peers()) {
                 table.append(
                         row(
                                 title,
                                 own,
-                                figure.label(peer),
-                                unbroken(Quantities.of(peer)),
+                                figure.label(peer) + ": " + unbroken(Quantities.of(peer)),
                                 byServer(figure, run -> ratio(figure, run, peer))));
                 title = "";
-                own = " | ";
+                own = "";
             }
         }
         return table.toString();
@@ -85,22 +70,22 @@ final class Sections {
         return table.toString();
     }
 
-    /** Lists machines, versions and commands. */
+    /** Lists machines, versions and builds, and then the commands. */
     String environment() {
         Map<String, Set<String>> items = new LinkedHashMap<>();
+        Set<String> commands = new LinkedHashSet<>();
         for (Figure figure : figures) {
             for (Run run : figure.runs()) {
                 Line header = run.header();
                 add(items, "Machine", header.text("processor") + ", " + header.text("system"));
                 add(items, "Software", header.text("jdk"));
                 add(items, "Software", header.text("server"));
-                add(
-                        items,
-                        "Measured on " + header.text("date"),
-                        "`" + command(run) + "` (" + figure.own(run).text("rounds") + " rounds)");
+                add(items, "Build", header.text("commit"));
+                add(items, "Measured on", header.text("date"));
+                commands.add("    it/bench/bench " + command(run) + "\n");
             }
         }
-        return list(items);
+        return list(items) + "\nThe commands were:\n\n" + String.join("", commands);
     }
 
     /** Lists the peers by durability, with version and process. */
@@ -135,6 +120,15 @@ final class Sections {
         StringBuilder command = new StringBuilder(run.workload());
         if (!run.on().equals(Workloads.named(run.workload()).server())) {
             command.append(" --set on=").append(run.on());
+        }
+        String peers =
+                run.lines(Line.Kind.RESULT).stream()
+                        .map(Line::peer)
+                        .filter(Workloads.named(run.workload()).peers()::contains)
+                        .distinct()
+                        .collect(Collectors.joining(","));
+        if (!peers.isEmpty()) {
+            command.append(" --peers ").append(peers);
         }
         run.header()
                 .settings()

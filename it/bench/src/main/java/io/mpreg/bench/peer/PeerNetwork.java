@@ -61,7 +61,6 @@ public final class PeerNetwork {
         List<String> options = new ArrayList<>(ACCESS);
         // As its defaults, so that no instance of Hazelcast can start with multicast.
         options.add("-Dhazelcast.config=" + configuration(root, "hazelcast"));
-        options.add("-Dhazelcast.client.config=" + configuration(root, "hazelcast-client"));
         options.add("-Dhazelcast.jcache.provider.type=member");
         options.add("-Dbench.hazelcast.port=" + hazelcast.get(index));
         options.add("-Dbench.hazelcast.members=" + members("127.0.0.1:%s", hazelcast));

@@ -14,16 +14,6 @@ public interface TopicPeer extends AutoCloseable {
         return load(root, "artemis", "ArtemisTopics");
     }
 
-    /** Two clustered brokers of Artemis, like {@link #artemis}. */
-    static Optional<TopicPeer> artemisCluster(Path root) throws Exception {
-        return load(root, "artemis", "ArtemisCluster");
-    }
-
-    /** Two members of Hazelcast, like {@link #artemis}. */
-    static Optional<TopicPeer> hazelcast(Path root) throws Exception {
-        return load(root, "hazelcast", "MemberTopic");
-    }
-
     /** A client of RabbitMQ, whose server is to be started before; empty if it is unavailable. */
     static Optional<TopicPeer> rabbitMq(Path root) throws Exception {
         return load(root, "rabbitmq", "RabbitTopics");

@@ -1,4 +1,4 @@
-/** The workloads {@code pubsub}, {@code pubsub-invm} and {@code fanout}. */
+/** The workloads {@code pubsub} and {@code fanout}. */
 @NullMarked
 package io.mpreg.bench.pubsub;
 

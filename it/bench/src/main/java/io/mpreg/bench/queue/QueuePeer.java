@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A broker whose jars come from Maven. Each queue or sender gets a server of its own, with its
- * journal in the given folder.
+ * A broker whose jars come from Maven. Each queue gets a server of its own, with its journal in the
+ * given folder.
  */
 public interface QueuePeer extends AutoCloseable {
 
@@ -30,9 +30,6 @@ public interface QueuePeer extends AutoCloseable {
 
     /** Returns a queue in another process, used over a loopback port. */
     Broker overTcp(Path folder, int bytes, AtomicLong acknowledged) throws Exception;
-
-    /** Returns a sender in this process that sends one message at a time. */
-    BlockingSender blocking(Path folder, int bytes) throws Exception;
 
     PeerFacts facts(boolean ownProcess);
 

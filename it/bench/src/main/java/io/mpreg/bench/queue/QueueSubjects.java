@@ -2,7 +2,6 @@ package io.mpreg.bench.queue;
 
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.bench.peer.NatsServer;
 import io.mpreg.bench.peer.PeerFacts;
 import io.mpreg.bench.peer.PeerProcess;
@@ -77,18 +76,6 @@ final class QueueSubjects implements AutoCloseable {
                                 node.queues("receiver"),
                                 bytes,
                                 acknowledged));
-    }
-
-    /** A node in this process, with a contender for each strategy. */
-    void routing(RoutedWorkload.Routing brokers) {
-        EngineNode node = new EngineNode(folder.resolve("node"));
-        open.push(node);
-        for (SendStrategy strategy : SendStrategy.values()) {
-            addMpreg(
-                    strategy.name(),
-                    FORCED,
-                    n -> brokers.open(node.queues("routing"), strategy, n));
-        }
     }
 
     /** A node on a server. */

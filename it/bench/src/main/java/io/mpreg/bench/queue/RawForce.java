@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
 /** The baseline of a durable write: overwrites a block of 4 KiB and forces it. */
-public final class RawForce implements BlockingSender {
+public final class RawForce implements AutoCloseable {
 
     private static final int BLOCK = 4096;
     private static final int BLOCKS = 4096;
@@ -19,7 +19,7 @@ public final class RawForce implements BlockingSender {
     private final ByteBuffer block = ByteBuffer.allocateDirect(BLOCK);
     private int at;
 
-    RawForce(Path file) throws IOException {
+    private RawForce(Path file) throws IOException {
         channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         for (int i = 0; i < BLOCKS; i++) {
             channel.write(block.clear(), (long) i * BLOCK);
@@ -27,8 +27,7 @@ public final class RawForce implements BlockingSender {
         channel.force(true);
     }
 
-    @Override
-    public void send() throws IOException {
+    private void send() throws IOException {
         channel.write(block.clear(), (long) at * BLOCK);
         channel.force(false);
         at = (at + 1) % BLOCKS;
@@ -49,11 +48,6 @@ public final class RawForce implements BlockingSender {
         } finally {
             Files.delete(file);
         }
-    }
-
-    @Override
-    public void clear() {
-        // The blocks are written over again and again.
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.mpreg.bench.queue;
 
-import io.mpreg.bench.Await;
-import io.mpreg.bench.report.Latencies;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -50,35 +48,6 @@ public final class SendLoop {
             await(sent - MOST_BEHIND);
         }
         return settled(before, begun);
-    }
-
-    /**
-     * Sends at a fixed rate, and records the time until each confirmation. It counts from the time
-     * at which the message was due, so a stall shows in all messages that it has held up.
-     */
-    void runAt(double rate, int messages, Latencies latencies) throws Exception {
-        long begun = System.nanoTime();
-        for (int i = 0; i < messages; i++) {
-            long due = begun + Math.round(i * 1e9 / rate);
-            Await.time(due);
-            window.enter();
-            broker.send(
-                    new Broker.Confirmation() {
-                        @Override
-                        public void confirmed() {
-                            latencies.addSince(due);
-                            window.confirmed();
-                        }
-
-                        @Override
-                        public void failed(Throwable reason) {
-                            window.failed(reason);
-                        }
-                    });
-        }
-        sent += messages;
-        window.empty();
-        await(sent);
     }
 
     private void send(int messages) throws Exception {

@@ -5,12 +5,12 @@ import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
-import io.mpreg.bench.topics.Corpus;
-import io.mpreg.bench.topics.JvmMeter;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +25,7 @@ public final class RouterWorkload implements Workload {
     private static final int HOT = 1000;
     private static final int BATCH = 10_000;
     private static final long SECOND = 1_000_000_000L;
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final Series cached = new Series();
     private final Series uncached = new Series();
@@ -34,7 +35,7 @@ public final class RouterWorkload implements Workload {
     @Override
     public void measure(Options options, Lines lines) {
         boolean quick = options.quick();
-        int patterns = options.number("patterns", quick ? 100_000 : 500_000);
+        int patterns = options.number("patterns", quick ? 100_000 : 2_000_000);
         int rounds = options.number("rounds", quick ? 3 : 5);
         int perRound = options.number("topics", quick ? 100_000 : 200_000);
         Corpus corpus = new Corpus(1, options.number("words", 100));
@@ -104,12 +105,12 @@ public final class RouterWorkload implements Workload {
                 router.add(change, passing);
                 router.remove(change, passing);
             }
-            long begun = JvmMeter.ran();
+            long begun = THREADS.getCurrentThreadCpuTime();
             for (int i = 0; i < BATCH; i++) {
                 reached += router.route(topics[at], MessageKind.PUBSUB).targets().size();
                 at = at + 1 == topics.length ? 0 : at + 1;
             }
-            spent += JvmMeter.ran() - begun;
+            spent += THREADS.getCurrentThreadCpuTime() - begun;
             routes += BATCH;
         }
         if (counts) {

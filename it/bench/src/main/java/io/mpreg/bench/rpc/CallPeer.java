@@ -14,11 +14,6 @@ public interface CallPeer extends AutoCloseable {
         return create(load(root, "vertx", "ClusteredBus"));
     }
 
-    /** The executor of two Hazelcast members, not started yet; empty if it is unavailable. */
-    static Optional<CallPeer> hazelcast(Path root) throws Exception {
-        return create(load(root, "hazelcast", "MemberExecutor"));
-    }
-
     private static Optional<CallPeer> create(Optional<Class<?>> type) throws Exception {
         return type.isEmpty()
                 ? Optional.empty()

@@ -98,12 +98,6 @@ final class CallSubjects implements AutoCloseable {
         embedded("vertx", options.measures("vertx") ? CallPeer.vertx(root) : Optional.empty());
     }
 
-    void hazelcast(Path root) throws Exception {
-        embedded(
-                "hazelcast",
-                options.measures("hazelcast") ? CallPeer.hazelcast(root) : Optional.empty());
-    }
-
     private void embedded(String name, Optional<CallPeer> found) throws Exception {
         if (takesPart(name, found.isPresent(), "its jars cannot be fetched with Maven")) {
             CallPeer peer = found.orElseThrow();

@@ -1,4 +1,4 @@
-/** Calls and graphs of calls. */
+/** The workload {@code rpc}: calls between two connections. */
 @NullMarked
 package io.mpreg.bench.rpc;
 

@@ -77,11 +77,12 @@ class ReportCommandTest {
         report("'on':'liberty','settings':{'bytes':'9'}", 999_900);
         assertThat(text(ReportCommand.PAGE))
                 .contains(
-                        "| Calls (`rpc`) | 2 k/s | 500/s | NATS | 1 k/s | **2.00** (1.50–3.00) | **0.50** (",
-                        "| Large (`rpc`) | 1 M/s |  |",
+                        "| Calls (`rpc`) | 2,000/s | NATS: 1,000/s | **2.00** (1.50–3.00) | **0.50** (",
+                        "| Large (`rpc`) | 1 million/s |  |",
+                        "    it/bench/bench rpc --set on=wildfly --peers nats\n",
                         "* NATS 2.9, own process, in memory only: `rpc`");
         assertThat(text(ReportCommand.README))
-                .contains("| Calls | 2 k/s | 2.00 × NATS |")
+                .contains("| Calls | 2,000/s | 2.00 × NATS |")
                 .doesNotContain("| Large");
     }
 
@@ -90,7 +91,7 @@ class ReportCommandTest {
         report("'on':'liberty'", lines -> lines.result("calls_per_s", Series.of(700), Map.of()));
         report("'on':'wildfly'", 500);
         assertThat(text(ReportCommand.PAGE))
-                .contains("| Calls (`rpc`) | 700/s | 500/s | NATS | 1 k/s |  | **0.50** (");
+                .contains("| Calls (`rpc`) | 700/s | NATS: 1,000/s |  | **0.50** (");
     }
 
     @Test

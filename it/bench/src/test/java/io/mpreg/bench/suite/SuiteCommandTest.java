@@ -93,10 +93,10 @@ class SuiteCommandTest {
     void onlyAFailureOfThisBuildFailsAWorkload() throws Exception {
         results(root, RATE, 1);
         results(other, RATE, 1);
-        assertThat(all("--only rpc,cache --against " + other)).contains("FAILED: exit code 1");
+        assertThat(all("--only rpc,router --against " + other)).contains("FAILED: exit code 1");
         Files.writeString(
-                root.resolve("cache.0"), Outputs.run("cache", QUICK, besideNats(RATE, 1)));
-        assertThat(all("--only rpc,cache --against " + other)).contains("not compared", "PASSED");
+                root.resolve("router.0"), Outputs.run("router", QUICK, besideNats(RATE, 1)));
+        assertThat(all("--only rpc,router --against " + other)).contains("not compared", "PASSED");
     }
 
     @Test
@@ -142,7 +142,7 @@ class SuiteCommandTest {
                         "--set round=1", "'round'",
                         "--set on=tomcat", "'tomcat'",
                         "--only rcp", "'rcp'",
-                        "--only cache --set on=wildfly", "no setting 'on'",
+                        "--only router --set on=wildfly", "no setting 'on'",
                         "--against @absent", "not a built clone",
                         "--against @x --peers none", "--peers has no effect",
                         "--tolerance 2", "--tolerance has no effect")
@@ -151,11 +151,11 @@ class SuiteCommandTest {
                                 assertThatThrownBy(() -> all(args))
                                         .isInstanceOf(UsageException.class)
                                         .hasMessageContaining(message));
-        all("--quick --only rpc,cache --peers NATS --set on=WildFly --set keys=9");
+        all("--quick --only rpc,router --peers NATS --set on=WildFly --set words=9");
         assertThat(Files.readAllLines(root.resolve("calls")))
                 .containsExactly(
                         root + " rpc --peers nats --quick --set on=wildfly",
-                        root + " cache --peers none --quick --set keys=9");
+                        root + " router --peers none --quick --set words=9");
     }
 
     @Test

@@ -1,14 +1,11 @@
 package io.mpreg.bench.pubsub.artemis;
 
 import io.mpreg.bench.peer.PeerFacts;
-import java.util.List;
 import java.util.Map;
 import org.apache.activemq.artemis.api.core.RoutingType;
-import org.apache.activemq.artemis.core.config.ClusterConnectionConfiguration;
 import org.apache.activemq.artemis.core.config.Configuration;
 import org.apache.activemq.artemis.core.config.CoreAddressConfiguration;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
-import org.apache.activemq.artemis.core.server.cluster.impl.MessageLoadBalancingType;
 import org.apache.activemq.artemis.core.server.impl.ActiveMQServerImpl;
 
 /**
@@ -21,9 +18,7 @@ public final class TopicBroker {
 
     private TopicBroker() {}
 
-    /**
-     * Serves the port in the first argument, in a cluster with the broker at the second, if any.
-     */
+    /** Serves the port in the argument. */
     public static void main(String[] args) throws Exception {
         String own = url(Integer.parseInt(args[0]));
         Configuration configuration =
@@ -36,19 +31,6 @@ public final class TopicBroker {
                                         .setName(ArtemisCarrier.TOPIC)
                                         .addRoutingType(RoutingType.MULTICAST))
                         .addAcceptorConfiguration("tcp", own + "?directDeliver=false");
-        if (args.length > 1) {
-            configuration
-                    .addConnectorConfiguration("own", own)
-                    .addConnectorConfiguration("other", url(Integer.parseInt(args[1])))
-                    .addClusterConfiguration(
-                            new ClusterConnectionConfiguration()
-                                    .setName("bench")
-                                    .setConnectorName("own")
-                                    .setStaticConnectors(List.of("other"))
-                                    .setMessageLoadBalancingType(MessageLoadBalancingType.ON_DEMAND)
-                                    .setDuplicateDetection(false)
-                                    .setProducerWindowSize(PRODUCER_WINDOW));
-        }
         new ActiveMQServerImpl(configuration).start();
         Thread.currentThread().join();
     }

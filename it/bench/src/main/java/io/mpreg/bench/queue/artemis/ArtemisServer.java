@@ -2,7 +2,6 @@ package io.mpreg.bench.queue.artemis;
 
 import io.mpreg.bench.peer.PeerFacts;
 import io.mpreg.bench.peer.PeerProcess;
-import io.mpreg.bench.queue.BlockingSender;
 import io.mpreg.bench.queue.Broker;
 import io.mpreg.bench.queue.QueuePeer;
 import io.mpreg.bench.queue.RawForce;
@@ -84,14 +83,6 @@ public final class ArtemisServer implements QueuePeer {
                         folder.toString(),
                         Integer.toString(bufferNanos(folder))));
         return new ArtemisBroker(url(port), "tcp", bytes, acknowledged);
-    }
-
-    @Override
-    public BlockingSender blocking(Path folder, int bytes) throws Exception {
-        // A single sender has nobody to share a force with, so the journal does not wait.
-        ActiveMQServerImpl server = start(IN_VM, folder, 0);
-        servers.add(server::stop);
-        return new ArtemisBlocking(server, IN_VM, bytes);
     }
 
     @Override
