@@ -1,11 +1,16 @@
 package io.mpreg.engine.federation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregRefusalException;
 import io.mpreg.api.MpregRpcException;
+import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.federation.FederationRule;
 import io.mpreg.api.rpc.Command;
@@ -15,10 +20,14 @@ import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionInfo;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.federation.spi.NeighbourSettings;
+import io.mpreg.engine.gate.GateSettings;
+import io.mpreg.engine.node.ConfigKeys;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.rpc.StepHandler;
 import java.time.Duration;
@@ -278,5 +287,23 @@ class FederatedCallsTest extends FederationFixture {
         world.advance(70_000);
 
         assertThat(effects).containsExactly("late book", "book", "unbook");
+    }
+
+    @Test
+    void anotherClusterCallsOnlyWhatASecuredOneExports() {
+        GateSettings secured =
+                ConfigKeys.read(Map.of("mpreg.transport.secured", "true")).node().gate();
+        world.change(settings -> RecordCopy.of(settings).with("gate", secured).build());
+        chain(PRICES);
+        ValueCodec current =
+                Codecs.inEdition(new ApplicationCodec.Unbound(Codecs.plain()), Edition.of("0.5"));
+        RpcClient shop = world.node("c").client("shop", current).rpc();
+        shop.register(FunctionSpec.named("prices.total").exported(true), call -> "open");
+        shop.register(FunctionSpec.named("prices.cut"), call -> "private");
+        world.advance(100);
+
+        assertThat(call("a", TOTAL)).isEqualTo("open");
+        assertThatThrownBy(() -> call("a", Command.of("x", "prices.cut")))
+                .hasMessageContaining("private to application 'shop'");
     }
 }

@@ -3,6 +3,11 @@ package io.mpreg.engine.node;
 import static io.mpreg.engine.node.ThreadedNode.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.RpcClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +102,28 @@ class WorkflowPermissionsTest {
                 1403 rpc.submit 'commands':[{'name':'a','function':'f','compensate':{'function':'secret'}}]
                 1403 rpc.submit 'commands':[{'name':'a','function':'f'}],'onEnd':{'queue':'closed'}
                 1403 rpc.submit 'commands':[{'name':'a','function':'f'}],'onEnd':{'topic':'closed'}
+                """);
+    }
+
+    @Test
+    void aClientOfTheProtocolKeepsItsStepsPrivateInEdition05() {
+        RpcClient shop =
+                node.client(
+                                "shop",
+                                Codecs.inEdition(
+                                        new ApplicationCodec.Unbound(Codecs.plain()),
+                                        Edition.of("0.5")),
+                                inbound -> node.node.connect("shop", inbound))
+                        .rpc();
+        shop.register(FunctionSpec.named("pay"), call -> 1);
+        shop.register(FunctionSpec.named("quote").exported(true), call -> 2);
+
+        assertThat(shop.call("pay")).hasToString("1");
+        expect(
+                ann,
+                """
+                1403 rpc.submit 'commands':[{'name':'a','function':'pay'}]
+                ok rpc.submit 'commands':[{'name':'a','function':'quote'}]
                 """);
     }
 }

@@ -10,6 +10,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.registry.state.LevelRecord;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -248,5 +249,27 @@ class ReleaseLevelTest {
                                                         .catalog()
                                                         .entries(cluster("a").self(), kind))
                                         .containsKey(""));
+    }
+
+    @Test
+    void aRuleThatOlderNodesWouldTakeForADenialWaitsForThem() {
+        form(V0_4, "a", "b", "c");
+        start(V0_5, "a");
+        Runnable put =
+                () ->
+                        lab.node("a")
+                                .access()
+                                .put(
+                                        lab.node("a").gate().permissions(Caller.local("tool")),
+                                        "bank",
+                                        "allow signal on paid to application:bank");
+        assertThatThrownBy(put::run)
+                .hasMessageContaining("the action signal needs the release level 0.5");
+
+        start(V0_5, "b");
+        start(V0_5, "c");
+
+        put.run();
+        assertThat(lab.node("b").gate().permissions(Caller.local("tool")).storedRules()).hasSize(1);
     }
 }

@@ -65,6 +65,7 @@ public class Desk {
                                 FunctionSpec.named("geo.nearest-airport")
                                         .resources("airports")
                                         .idempotent(true)
+                                        .exported(true)
                                         .description("the airport nearest to a place"),
                                 call ->
                                         functions.nearestAirport(

@@ -63,7 +63,11 @@ final class RemoteProvider implements Registration, Restorable {
     }
 
     CompletionStage<?> restore(boolean first) {
-        Request plain = Request.of(RpcForms.REGISTER, spec);
+        Request open = Request.of(RpcForms.REGISTER, spec);
+        Request plain =
+                codec.edition().has(EditionOption.PRIVATE_FUNCTIONS) && !spec.exported()
+                        ? open.with(RpcForms.PRIVATE, true)
+                        : open;
         Request request =
                 handler instanceof StepHandler ? plain.with(StepHandler.FIELD, true) : plain;
         if (spec.topics().isEmpty() || !codec.edition().has(EditionOption.LONG_RETRIES)) {

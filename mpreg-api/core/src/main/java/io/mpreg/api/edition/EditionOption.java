@@ -117,6 +117,12 @@ public enum EditionOption {
     STRICT_CHECKS(false, false, false, true),
 
     /**
+     * On a secured node, only the provider's own application may call a function, unless it is
+     * exported or a rule allows the call. If false, every client may. The provider's value counts.
+     */
+    PRIVATE_FUNCTIONS(false, false, false, true),
+
+    /**
      * A persistent name that has had no subscriber for a day becomes an orphan. If false, it
      * refuses guaranteed publications for as long as it is full.
      */

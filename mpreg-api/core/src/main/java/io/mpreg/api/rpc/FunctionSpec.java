@@ -33,6 +33,7 @@ import java.util.function.Consumer;
  * @param topics patterns of topics that call it: each message is one call at one provider, with the
  *     payload as its only argument and with the guarantee of the publication
  * @param publishTo the topic on which the result of such a call is published, unless it is null
+ * @param exported whether other applications and users may call it, see {@link MpregExport}
  * @since 0.1
  */
 public record FunctionSpec(
@@ -48,7 +49,40 @@ public record FunctionSpec(
         String result,
         Optional<Cacheability> cacheable,
         List<String> topics,
-        Optional<String> publishTo) {
+        Optional<String> publishTo,
+        boolean exported) {
+
+    /** Creates a function that is not exported. */
+    public FunctionSpec(
+            String name,
+            Optional<String> functionId,
+            String version,
+            Set<String> resources,
+            Set<String> tags,
+            boolean idempotent,
+            int concurrency,
+            String description,
+            Map<String, String> parameters,
+            String result,
+            Optional<Cacheability> cacheable,
+            List<String> topics,
+            Optional<String> publishTo) {
+        this(
+                name,
+                functionId,
+                version,
+                resources,
+                tags,
+                idempotent,
+                concurrency,
+                description,
+                parameters,
+                result,
+                cacheable,
+                topics,
+                publishTo,
+                false);
+    }
 
     /** Creates a function that no topic calls. */
     public FunctionSpec(
@@ -203,6 +237,15 @@ public record FunctionSpec(
         return with(next -> next.publishTo = Optional.of(topic));
     }
 
+    /**
+     * Returns a copy that other applications and users may call, or may not.
+     *
+     * @since 0.5
+     */
+    public FunctionSpec exported(boolean open) {
+        return with(next -> next.exported = open);
+    }
+
     private FunctionSpec with(Consumer<Draft> change) {
         Draft next = new Draft();
         change.accept(next);
@@ -219,7 +262,8 @@ public record FunctionSpec(
                 next.result,
                 next.cacheable,
                 next.topics,
-                next.publishTo);
+                next.publishTo,
+                next.exported);
     }
 
     /** A mutable copy of the components that the copy methods change. */
@@ -236,5 +280,6 @@ public record FunctionSpec(
         Optional<Cacheability> cacheable = cacheable();
         List<String> topics = topics();
         Optional<String> publishTo = publishTo();
+        boolean exported = exported();
     }
 }

@@ -76,6 +76,9 @@ public final class RpcForms {
     /** The reply to {@code rpc.explain}. */
     public static final Form<RpcPlan> PLAN = Form.of(RpcPlan.class);
 
+    /** The flag of {@link #REGISTER} that keeps a function for its own application. */
+    public static final String PRIVATE = "private";
+
     public static final Operation<FunctionSpec, String> REGISTER =
             Operation.of(
                     "rpc.register",
@@ -87,6 +90,7 @@ public final class RpcForms {
                             .with(Cacheability.class, CACHEABILITY)
                             .preset("version", "1")
                             .atLeast("concurrency", 0)
+                            .constant("exported", false)
                             .omitPreset(
                                     "resources",
                                     "tags",

@@ -109,9 +109,11 @@ public final class RuleParser {
         for (String word : given) {
             String spelled = word.replace('_', '-').replace('.', '-');
             List<Action> meant =
-                    Arrays.stream(Action.values())
-                            .filter(action -> word.equals("all") || action.word().equals(spelled))
-                            .toList();
+                    word.equals("all")
+                            ? Action.all()
+                            : Arrays.stream(Action.values())
+                                    .filter(action -> action.word().equals(spelled))
+                                    .toList();
             if (meant.isEmpty()) {
                 problem(
                         "the action '"

@@ -163,9 +163,17 @@ final class AccessPolicy {
                 Arrays.stream(Action.values())
                         .map(action -> grants.get(terms.apply(action), Grant::new))
                         .toList();
+        // Whoever may cancel every workflow may signal it, unless a rule denies that.
+        boolean total =
+                Action.all().stream()
+                                .allMatch(
+                                        action ->
+                                                grants.get(terms.apply(action), Grant::new)
+                                                        .isTotal())
+                        && terms.apply(Action.SIGNAL).denying().isEmpty();
         return new Rights.Compiled(
                 all,
-                all.stream().allMatch(Grant::isTotal),
+                total,
                 blocked,
                 caller.origin() == Caller.Origin.REMOTE ? now.rates.get(user) : null);
     }

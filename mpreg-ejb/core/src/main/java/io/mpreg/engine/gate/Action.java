@@ -1,6 +1,8 @@
 package io.mpreg.engine.gate;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The kinds of operations that rules allow or deny. */
 public enum Action {
@@ -22,6 +24,8 @@ public enum Action {
     REGISTER,
     /** Cancelling anyone's calls of a function. */
     CANCEL,
+    /** Sending a signal, by its name, to anyone's workflow. */
+    SIGNAL,
     /** Reading a region. */
     CACHE_READ,
     /** Writing or invalidating entries of a region. */
@@ -36,6 +40,14 @@ public enum Action {
     MONITOR,
     /** Operating connections, routes, replicas, federation, recovery and backups, by name. */
     TRANSPORT;
+
+    /**
+     * Returns the actions of the word {@code all}. They lack {@link #SIGNAL}, so that a rule from
+     * before that action allows no more than it did.
+     */
+    public static List<Action> all() {
+        return Stream.of(values()).filter(action -> action != SIGNAL).toList();
+    }
 
     /** Returns the spelling in rules, errors and metrics. */
     public String word() {

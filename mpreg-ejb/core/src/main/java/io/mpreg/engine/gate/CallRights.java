@@ -3,6 +3,7 @@ package io.mpreg.engine.gate;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.wire.name.ArchiveName;
 import java.util.List;
 
 /** The permissions that a whole request needs: those for the function of each of its commands. */
@@ -21,8 +22,7 @@ public final class CallRights {
         List<Command> commands = request.commands();
         for (int i = 0; i < commands.size(); i++) {
             String function = commands.get(i).function();
-            if (!WorkflowFunctions.includes(function)
-                    || !(caller.allowsAny(Action.CALL) || caller.allowsAny(Action.CANCEL))) {
+            if (!mayUseBuiltIn(caller, function)) {
                 caller.authorize(Action.CALL, function);
             }
             commands.get(i)
@@ -36,16 +36,102 @@ public final class CallRights {
         caller.limits().charge(commands.size() - 1);
     }
 
+    private static boolean mayUseBuiltIn(Permissions caller, String function) {
+        return WorkflowFunctions.includes(function)
+                && (caller.allowsAny(Action.CALL)
+                        || caller.allowsAny(Action.CANCEL)
+                        || (function.equals(WorkflowFunctions.SIGNAL)
+                                && caller.allowsAny(Action.SIGNAL)));
+    }
+
+    /**
+     * Returns the application of a provider, for which a private function is kept. A remote
+     * application is known by its user. It is empty on an open node, where anybody can be anybody.
+     */
+    public static String applicationOf(Permissions provider) {
+        Caller caller = provider.caller();
+        if (!provider.settings().secured() || caller.origin() == Caller.Origin.NODE) {
+            return "";
+        }
+        return caller.origin() == Caller.Origin.REMOTE
+                ? caller.owner()
+                : Caller.APPLICATION + caller.baseName().orElse(caller.application());
+    }
+
+    /**
+     * Returns whether a provider serves a caller who has the right to call.
+     *
+     * @param privateTo the result of {@link #applicationOf}; empty for an exported function
+     */
+    public static boolean mayCall(Permissions rights, String function, String privateTo) {
+        if (privateTo.isEmpty()) {
+            return true;
+        }
+        Caller caller = rights.caller();
+        if (caller.origin() == Caller.Origin.NODE
+                || caller.hasRole(RoleNames.ADMIN)
+                || rights.grant(Action.CALL).lists(function)) {
+            return true;
+        }
+        if (!privateTo.startsWith(Caller.APPLICATION)) {
+            return privateTo.equals(caller.owner());
+        }
+        // An application also serves the workflows that its earlier versions have started.
+        String application = privateTo.substring(Caller.APPLICATION.length());
+        return caller.isApplication(application)
+                || (caller.origin() == Caller.Origin.LOCAL
+                        && application.equals(ArchiveName.withoutVersion(caller.application())));
+    }
+
+    /** Returns the reason for which {@link #mayCall} has failed. */
+    public static String whyPrivate(String privateTo) {
+        return "it is private to "
+                + (privateTo.startsWith(Caller.APPLICATION) ? "application '" : "user '")
+                + privateTo.substring(privateTo.indexOf(' ') + 1)
+                + "'; its provider can export it (@MpregExport), or a rule can allow the call";
+    }
+
+    /** Checks a signal to a workflow. Whoever may cancel it needs no rule. */
+    public static void authorizeSignal(
+            Permissions caller, String signal, Caller maker, RpcRequest request) {
+        if (isGranted(caller, signal) || mayCancel(caller, maker, request)) {
+            return;
+        }
+        throw caller.deny(
+                Action.SIGNAL,
+                signal,
+                "this needs a rule that allows it, or the right to cancel the workflow");
+    }
+
+    /**
+     * Returns whether a rule allows a signal, and throws if one denies it by this action's name.
+     */
+    public static boolean isGranted(Permissions caller, String signal) {
+        Grant grant = caller.grant(Action.SIGNAL);
+        if (grant.deniesExpressly(Action.SIGNAL, signal)) {
+            caller.authorize(Action.SIGNAL, signal);
+        }
+        return grant.lists(signal);
+    }
+
+    /* The conditions of authorizeCancel, without recording a denial. */
+    private static boolean mayCancel(Permissions caller, Caller maker, RpcRequest request) {
+        for (String function : guardedFunctions(request)) {
+            boolean owns =
+                    maker.equals(caller.caller())
+                            || (caller.allows(Action.CALL, function) && caller.owns(maker.owner()));
+            if (owns
+                    ? caller.isDenied(Action.CANCEL, function)
+                    : !caller.allows(Action.CANCEL, function)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Checks the cancellation of a request. */
     public static void authorizeCancel(Permissions caller, Caller maker, RpcRequest request) {
-        boolean calls =
-                request.commands().stream()
-                        .anyMatch(one -> !WorkflowFunctions.includes(one.function()));
-        for (Command command : request.commands()) {
-            String function = command.function();
-            if (calls && WorkflowFunctions.includes(function)) {
-                continue;
-            }
+        for (String function : guardedFunctions(request)) {
             if (maker.equals(caller.caller())) {
                 caller.authorizeUnlessDenied(Action.CANCEL, function);
             } else {
@@ -56,6 +142,14 @@ public final class CallRights {
                         caller.allows(Action.CALL, function));
             }
         }
+    }
+
+    /** Returns the functions of a request. The node's own steps count only if it has no others. */
+    private static List<String> guardedFunctions(RpcRequest request) {
+        List<String> all = request.commands().stream().map(Command::function).toList();
+        List<String> provided =
+                all.stream().filter(one -> !WorkflowFunctions.includes(one)).toList();
+        return provided.isEmpty() ? all : provided;
     }
 
     /**

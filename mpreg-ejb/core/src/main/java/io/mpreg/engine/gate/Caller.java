@@ -28,7 +28,7 @@ public record Caller(
         Set<String> roles,
         Origin origin,
         Optional<String> baseName) {
-    private static final String APPLICATION = "app ";
+    static final String APPLICATION = "app ";
 
     /** The source of a request. */
     public enum Origin {

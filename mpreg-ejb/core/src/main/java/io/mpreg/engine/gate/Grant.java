@@ -75,7 +75,7 @@ final class Grant {
             List<TopicPattern> allowed = new ArrayList<>();
             List<PermissionRule> denying = new ArrayList<>();
             for (PermissionRule rule : rules) {
-                if (!rule.actions().contains(action)) {
+                if (!rule.decides(action)) {
                     continue;
                 }
                 if (rule.allows()) {
@@ -148,6 +148,23 @@ final class Grant {
             memo[slot] = name;
         }
         return allows;
+    }
+
+    /** Returns whether a rule or the profile allows a name, and not merely a role. */
+    boolean lists(String name) {
+        return (terms.source == Source.RULES || terms.source == Source.PROFILE) && allows(name);
+    }
+
+    /** Returns whether a rule that names an action denies it on a name. */
+    boolean deniesExpressly(Action action, String name) {
+        return denies(name)
+                && terms.denying.stream()
+                        .filter(rule -> rule.actions().contains(action))
+                        .flatMap(rule -> rule.patterns().stream())
+                        .anyMatch(
+                                pattern ->
+                                        SegmentMatcher.matches(
+                                                pattern.value(), NameCharacters.composed(name)));
     }
 
     private boolean isLimited() {

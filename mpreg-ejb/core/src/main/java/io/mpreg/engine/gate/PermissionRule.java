@@ -36,12 +36,23 @@ public record PermissionRule(
     /** Returns the rule in the grammar of the configuration. */
     public String text() {
         return (allows ? "allow " : "deny ")
-                + (actions.size() == Action.values().length ? "all" : joined(actions, Action::word))
+                + (isForAll()
+                        ? "all" + (actions.contains(Action.SIGNAL) ? ", signal" : "")
+                        : joined(actions, Action::word))
                 + " on "
                 + joined(patterns, TopicPattern::value)
                 + " to "
                 + joined(subjects, Subject::written)
                 + (exceptions.isEmpty() ? "" : " except " + joined(exceptions, Subject::written));
+    }
+
+    private boolean isForAll() {
+        return actions.containsAll(Action.all());
+    }
+
+    /* A denial of all also outweighs a rule that allows a signal. */
+    boolean decides(Action action) {
+        return actions.contains(action) || (!allows && isForAll());
     }
 
     private static <T> String joined(List<T> parts, Function<T, String> word) {

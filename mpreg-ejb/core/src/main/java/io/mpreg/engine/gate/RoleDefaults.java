@@ -46,7 +46,7 @@ final class RoleDefaults {
             case PUBLISH, SEND, CONSUME, CALL, REGISTER, CACHE_WRITE, LOCK, COUNT, SCHEDULE ->
                     caller.hasRole(RoleNames.CLIENT) ? EVERYTHING : List.of();
             case MONITOR -> caller.hasRole(RoleNames.VIEWER) ? EVERYTHING : CLIENT_MONITORING;
-            case ADMINISTER, CANCEL, TRANSPORT -> List.of();
+            case ADMINISTER, CANCEL, SIGNAL, TRANSPORT -> List.of();
         };
     }
 
@@ -54,7 +54,7 @@ final class RoleDefaults {
     static String leastRole(Action action) {
         return switch (action) {
             case MONITOR -> RoleNames.VIEWER;
-            case ADMINISTER, CANCEL, TRANSPORT -> RoleNames.OPERATOR;
+            case ADMINISTER, CANCEL, SIGNAL, TRANSPORT -> RoleNames.OPERATOR;
             default -> RoleNames.CLIENT;
         };
     }

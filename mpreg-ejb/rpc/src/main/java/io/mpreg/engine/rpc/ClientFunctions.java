@@ -3,7 +3,6 @@ package io.mpreg.engine.rpc;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
-import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.engine.gate.Action;
@@ -15,6 +14,7 @@ import io.mpreg.engine.rpc.provider.FunctionDescriptor;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.spi.ProviderOptions;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.trigger.TopicTriggers;
 import io.mpreg.engine.topic.TopicName;
@@ -85,7 +85,7 @@ final class ClientFunctions {
         Registration registration =
                 watch(
                         spec,
-                        owner.codec().edition().has(EditionOption.LONG_RETRIES),
+                        ProviderOptions.of(spec, owner.codec().edition()),
                         handler,
                         why ->
                                 LOG.log(
@@ -99,10 +99,10 @@ final class ClientFunctions {
     /** Registers a function without blocking. Its queue is there when {@link #bound} completes. */
     Registration register(
             FunctionSpec spec,
-            boolean longRetries,
+            ProviderOptions options,
             FunctionHandler handler,
             Consumer<MpregException> revoked) {
-        Registration registration = watch(spec, longRetries, handler, revoked);
+        Registration registration = watch(spec, options, handler, revoked);
         bound = topics.bindAsync(spec, owner.caller());
         return registration;
     }
@@ -113,17 +113,18 @@ final class ClientFunctions {
 
     private Registration watch(
             FunctionSpec spec,
-            boolean longRetries,
+            ProviderOptions options,
             FunctionHandler handler,
             Consumer<MpregException> revoked) {
         return WatchedFunction.open(
                 owner.permissions(),
                 () -> authorize(spec),
-                () -> provide(spec, longRetries, handler),
+                () -> provide(spec, options, handler),
                 why -> revoked.accept(withdrawn(spec, why)));
     }
 
-    private Registration provide(FunctionSpec spec, boolean longRetries, FunctionHandler handler) {
+    private Registration provide(
+            FunctionSpec spec, ProviderOptions options, FunctionHandler handler) {
         if (requests.isClosed()) {
             throw OpenRequests.stopping();
         }
@@ -161,8 +162,8 @@ final class ClientFunctions {
                         owner,
                         handler,
                         host,
-                        longRetries,
-                        topics.diversion(spec, longRetries));
+                        options,
+                        topics.diversion(spec, options.longRetries()));
         Registered registered = new Registered(provider, entry);
         try {
             if (catalog == null) {

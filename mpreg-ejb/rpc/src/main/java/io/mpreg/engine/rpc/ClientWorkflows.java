@@ -130,6 +130,8 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
             throw MpregRequestException.field("requestId", "it is empty");
         }
         Signal.checkName("signal", name);
+        // A denial by name need not wait for the workflow.
+        var unused = CallRights.isGranted(caller.permissions(), name);
         signalId.ifPresent(SignalIds::checked);
         Payload payload = new Literal(value).encode(caller.codec());
         caller.gate().admitPayload(payload);

@@ -37,6 +37,7 @@ import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.KnownRequest;
+import io.mpreg.engine.rpc.spi.ProviderOptions;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
@@ -148,6 +149,21 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
     @Override
     public CompletionStage<RpcResult> executeAsync(RpcRequest request) {
         return start(request, result -> result);
+    }
+
+    @Override
+    public CompletableFuture<Answer> ask(RpcRequest request) {
+        OpenRequest execution = accept(request);
+        return new CallerFuture<RpcResult, Answer>(
+                        context,
+                        result -> new Answer(result, execution.hasUnreadableArguments()),
+                        execution)
+                .follow(execution.result());
+    }
+
+    @Override
+    public boolean isPrivateToOthers(String function) {
+        return requests.selector().privateTo(function, context.permissions()).isPresent();
     }
 
     private <T> CompletionStage<T> start(RpcRequest request, Function<RpcResult, T> answer) {
@@ -326,10 +342,10 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
     @Override
     public Registration registerHere(
             FunctionSpec spec,
-            boolean longRetries,
+            ProviderOptions options,
             FunctionHandler handler,
             Consumer<MpregException> revoked) {
-        return registry.register(spec, longRetries, handler, revoked);
+        return registry.register(spec, options, handler, revoked);
     }
 
     @Override
@@ -421,6 +437,10 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
     private RpcRequest checked(RpcRequest request, boolean stored) {
         context.permissions().admitWork();
         CallRights.authorizeCall(context.permissions(), request, stored);
+        // A single call needs no look ahead, because the choice of its provider has this check.
+        if (stored || request.commands().size() > 1) {
+            requests.selector().authorize(request, context.permissions());
+        }
         if (TriggeredCalls.includes(request)) {
             throw MpregRequestException.field(
                     "requestId", "its form is reserved for the calls that publications cause");

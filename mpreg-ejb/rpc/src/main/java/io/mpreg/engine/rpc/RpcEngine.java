@@ -372,6 +372,7 @@ public final class RpcEngine implements AutoCloseable {
     /** Fails as the submission of a durable request would fail now, and stores nothing. */
     public void checkSubmission(ClientContext context, RpcRequest request) {
         CallRights.authorizeCall(context.permissions(), request, true);
+        requests.selector().authorize(request, context.permissions());
         durable().check(request, context);
     }
 

@@ -4,6 +4,7 @@ import io.mpreg.api.lock.MpregElected;
 import io.mpreg.api.lock.MpregLocked;
 import io.mpreg.api.queue.MpregAbortOn;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.rpc.MpregExport;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.MpregProvider;
 import io.mpreg.api.rpc.MpregTouches;
@@ -50,6 +51,7 @@ public final class UnseenAnnotations {
                     MpregProvider.class,
                     MpregLocked.class,
                     MpregTouches.class,
+                    MpregExport.class,
                     MpregAbortOn.class);
 
     private static final List<String> SIGNS = KINDS.stream().map(Class::descriptorString).toList();

@@ -15,6 +15,7 @@ import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.MpregExport;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.MpregTouches;
 import io.mpreg.client.Receiver;
@@ -24,6 +25,7 @@ import io.mpreg.wire.name.Version;
 import jakarta.enterprise.inject.spi.Bean;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** A method with {@link MpregFunction}. */
@@ -32,6 +34,7 @@ record FunctionMethod(
         MethodGuard guard,
         MethodSignature signature,
         MpregFunction annotation,
+        boolean exported,
         ConsumerTransaction transaction,
         FinalFailures refusals,
         StepCalls.Declared asStep)
@@ -52,11 +55,13 @@ record FunctionMethod(
         Optional<MpregTouches.Scope> touches =
                 Optional.ofNullable(found.read(MpregTouches.class)).map(MpregTouches::value);
         if (function == null) {
-            if (touches.isPresent()) {
-                problems.add(
-                        MpregTouches.class,
-                        method,
-                        "the method is no function; add @MpregFunction, or remove it");
+            for (var companion : List.of(MpregTouches.class, MpregExport.class)) {
+                if (found.has(companion)) {
+                    problems.add(
+                            companion,
+                            method,
+                            "the method is no function; add @MpregFunction, or remove it");
+                }
             }
             return Optional.empty();
         }
@@ -78,6 +83,9 @@ record FunctionMethod(
                                         found.guard(),
                                         signature,
                                         function,
+                                        found.has(MpregExport.class)
+                                                || found.type()
+                                                        .isAnnotationPresent(MpregExport.class),
                                         ConsumerTransaction.byEdition(
                                                 transactions,
                                                 found.bean(),
@@ -155,6 +163,7 @@ record FunctionMethod(
                         .resources(annotation.resources())
                         .tags(annotation.tags())
                         .idempotent(annotation.idempotent())
+                        .exported(exported)
                         .concurrency(annotation.concurrency())
                         .description(annotation.description())
                         .result(signature.method().getGenericReturnType().getTypeName());

@@ -97,7 +97,9 @@ final class CallResource {
                 List.of("calls", "errors", "running", "callsPerSecond", "p50Ms", "p99Ms")) {
             row.with(field, figures.getOrDefault(field, 0));
         }
-        return row.with("may", in.may(name, Action.CALL));
+        return row.with(
+                "may",
+                in.client().rpc().isPrivateToOthers(name) ? List.of() : in.may(name, Action.CALL));
     }
 
     private Map<String, Row> ownFigures(Inquiry in) {

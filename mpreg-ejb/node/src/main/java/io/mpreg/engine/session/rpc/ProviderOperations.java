@@ -12,6 +12,7 @@ import io.mpreg.api.Registration;
 import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.rpc.spi.ProviderOptions;
 import io.mpreg.engine.rpc.spi.RelayedCall;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.session.core.OperationRows;
@@ -130,7 +131,9 @@ public final class ProviderOperations {
         Registration registration =
                 rpc.registerHere(
                         spec,
-                        fields.flag(ConsumerForms.LONG_RETRIES),
+                        new ProviderOptions(
+                                fields.flag(ConsumerForms.LONG_RETRIES),
+                                fields.flag(RpcForms.PRIVATE)),
                         function.handler(fields.flag(StepHandler.FIELD)),
                         why -> session.sendError(why, RpcForms.REGISTER.name()));
         function.registered(registration);

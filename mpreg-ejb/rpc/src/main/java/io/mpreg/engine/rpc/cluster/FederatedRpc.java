@@ -5,8 +5,10 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.route.Reach;
 import io.mpreg.engine.rpc.graph.CommandPlan;
@@ -121,6 +123,7 @@ public final class FederatedRpc implements ForeignCalls {
     @Override
     public Runnable serve(ClientContext caller, String function, Payload call, Outcome outcome) {
         caller.permissions().authorize(Action.CALL, function);
+        selector.authorize(function, caller.permissions());
         AttemptCodec.Invoke frame =
                 AttemptCodec.Invoke.read(
                         BinaryReader.record(call.bytes(), 0, call.size()),
@@ -146,7 +149,12 @@ public final class FederatedRpc implements ForeignCalls {
                         VersionConstraint.parse("version", "==" + wanted.get(0)),
                         Set.copyOf(wanted.subList(1, wanted.size())),
                         Optional.of(host.node().cluster()));
-        Served served = new Served(required, asLocal(sent, function, caller.caller()), outcome);
+        Served served =
+                new Served(
+                        required,
+                        caller.permissions(),
+                        asLocal(sent, function, caller.caller()),
+                        outcome);
         served.start(call.size());
         return served::finish;
     }
@@ -206,6 +214,7 @@ public final class FederatedRpc implements ForeignCalls {
     /** One call of another cluster, with its failover among this cluster's providers. */
     private final class Served implements Attempt.Listener {
         private final CommandPlan.Requirements required;
+        private final Permissions caller;
         private final Outcome outcome;
         private final RequestMemory memory = new RequestMemory(host.requestMemory());
         private final List<Provider> tried = new CopyOnWriteArrayList<>();
@@ -218,7 +227,12 @@ public final class FederatedRpc implements ForeignCalls {
 
         private volatile ResultCache.@Nullable Place reservation;
 
-        Served(CommandPlan.Requirements required, Invocation invocation, Outcome outcome) {
+        Served(
+                CommandPlan.Requirements required,
+                Permissions caller,
+                Invocation invocation,
+                Outcome outcome) {
+            this.caller = caller;
             this.required = required;
             this.outcome = outcome;
             this.whole = new Attempt(invocation, this);
@@ -271,7 +285,15 @@ public final class FederatedRpc implements ForeignCalls {
         private void attempt(AttemptEnd otherwise) {
             Optional<Provider> next =
                     tried.size() < MAX_PROVIDERS_TRIED
-                            ? selector.choose(required, whole.invocation().priority(), tried)
+                            ? selector.choose(
+                                    required,
+                                    whole.invocation().priority(),
+                                    tried,
+                                    provider ->
+                                            CallRights.mayCall(
+                                                    caller,
+                                                    required.function(),
+                                                    provider.privateTo()))
                             : Optional.empty();
             if (next.isEmpty()) {
                 end(otherwise);

@@ -133,7 +133,8 @@ public final class FunctionCatalog {
                         mayShare,
                         claim,
                         provider.retries(),
-                        provider.isClient());
+                        provider.isClient(),
+                        provider.privateTo());
         index(new Listed(key(provider), provider, entry, standingChanged));
         cluster.catalog().put(KIND, key(provider), entry.write());
     }

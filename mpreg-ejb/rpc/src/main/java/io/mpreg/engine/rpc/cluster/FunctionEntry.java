@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param claim the first registration of the name that its node knew; an older claim sorts first
  * @param retries as {@code Provider.retries()}; left out if false, and so for other clusters
  * @param client as {@code Provider.isClient()}; left out likewise
+ * @param privateTo as {@code Provider.privateTo()}; left out likewise
  */
 record FunctionEntry(
         FunctionDescriptor descriptor,
@@ -22,7 +23,8 @@ record FunctionEntry(
         boolean mayShare,
         String claim,
         boolean retries,
-        boolean client) {
+        boolean client,
+        String privateTo) {
     private static final Form<FunctionDescriptor> FUNCTION =
             Form.builder(FunctionSpec.class)
                     .rename("name", "function")
@@ -31,6 +33,7 @@ record FunctionEntry(
                     .constant("cacheable", Optional.empty())
                     .constant("topics", List.of())
                     .constant("publishTo", Optional.empty())
+                    .constant("exported", false)
                     .build()
                     .convert(
                             FunctionDescriptor::of,
@@ -41,10 +44,11 @@ record FunctionEntry(
                     .inline("descriptor", FUNCTION)
                     .omitPreset("retries")
                     .omitPreset("client")
+                    .omitPreset("privateTo")
                     .build();
 
     FunctionEntry(FunctionDescriptor descriptor, String owner, boolean mayShare, String claim) {
-        this(descriptor, owner, mayShare, claim, false, false);
+        this(descriptor, owner, mayShare, claim, false, false, "");
     }
 
     byte[] write() {

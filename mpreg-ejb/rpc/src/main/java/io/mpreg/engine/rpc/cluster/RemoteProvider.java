@@ -113,6 +113,11 @@ final class RemoteProvider implements Provider {
     }
 
     @Override
+    public String privateTo() {
+        return entry.privateTo();
+    }
+
+    @Override
     public ProviderHealth health() {
         return health;
     }

@@ -4,9 +4,11 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.concurrent.Gatherer;
+import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.rpc.spi.ProviderOptions;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Clock;
@@ -46,6 +48,7 @@ final class LocalProvider implements Provider {
     final RunningSteps steps;
     final Timers timers;
     private final boolean retries;
+    private final String privateTo;
     private final Predicate<Attempt> diversion;
     private volatile boolean closed;
 
@@ -56,9 +59,10 @@ final class LocalProvider implements Provider {
             RpcHost host,
             Gatherer<FunctionRun.Successors> successors,
             RunningSteps steps,
-            boolean retries,
+            ProviderOptions options,
             Predicate<Attempt> diversion) {
-        this.retries = retries;
+        this.retries = options.longRetries();
+        this.privateTo = options.isPrivate() ? CallRights.applicationOf(owner.permissions()) : "";
         this.diversion = diversion;
         this.steps = steps;
         this.timers = host.platform().timers();
@@ -120,6 +124,11 @@ final class LocalProvider implements Provider {
     @Override
     public boolean retries() {
         return retries;
+    }
+
+    @Override
+    public String privateTo() {
+        return privateTo;
     }
 
     @Override

@@ -41,6 +41,11 @@ public interface Provider extends Interest {
         return false;
     }
 
+    /** Returns the application that alone may call it, as {@link CallRights} names it; or empty. */
+    default String privateTo() {
+        return "";
+    }
+
     /**
      * Accepts an attempt and ends it exactly once, on any thread. Never blocks, and leaves the
      * function to its owner's executor.

@@ -3,7 +3,12 @@ package io.mpreg.engine.rpc.provider;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Priority;
+import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcPlan;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.CallRights;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Router;
@@ -18,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
@@ -49,11 +55,17 @@ public final class ProviderSelector {
 
     /** Returns whether any node provides a function. */
     public boolean isProvided(String function) {
+        return !providersOf(function).isEmpty();
+    }
+
+    private List<Provider> providersOf(String function) {
         try {
             return router.matching(TopicName.of(function)).stream()
-                    .anyMatch(Provider.class::isInstance);
+                    .filter(Provider.class::isInstance)
+                    .map(Provider.class::cast)
+                    .toList();
         } catch (MpregRequestException noName) {
-            return false;
+            return List.of();
         }
     }
 
@@ -67,12 +79,54 @@ public final class ProviderSelector {
         return false;
     }
 
+    /**
+     * Refuses a caller from whom every provider of a function is private. A function that nobody
+     * provides passes.
+     */
+    public void authorize(String function, Permissions caller) {
+        Optional<String> privateTo = privateTo(function, caller);
+        if (privateTo.isPresent()) {
+            throw caller.deny(Action.CALL, function, CallRights.whyPrivate(privateTo.get()));
+        }
+    }
+
+    /** Returns an application that provides a function, if no provider of it serves a caller. */
+    public Optional<String> privateTo(String function, Permissions caller) {
+        List<String> owners = providersOf(function).stream().map(Provider::privateTo).toList();
+        return owners.stream().anyMatch(owner -> CallRights.mayCall(caller, function, owner))
+                ? Optional.empty()
+                : owners.stream().findFirst();
+    }
+
+    /**
+     * Refuses a request that calls a function which is private to others, before any of it runs.
+     */
+    public void authorize(RpcRequest request, Permissions caller) {
+        if (caller.settings().secured()) {
+            for (Command command : request.commands()) {
+                authorize(command.function(), caller);
+                command.compensation().ifPresent(undo -> authorize(undo.function(), caller));
+            }
+        }
+    }
+
     /** Returns the best untried provider, if any. */
     public Optional<Provider> choose(
             CommandPlan.Requirements required, Priority priority, Collection<Provider> tried) {
+        return choose(required, priority, tried, any -> true);
+    }
+
+    /** Returns the best untried provider among those that a caller may use. */
+    public Optional<Provider> choose(
+            CommandPlan.Requirements required,
+            Priority priority,
+            Collection<Provider> tried,
+            Predicate<Provider> allowed) {
         List<Provider> best = new ArrayList<>(2);
         for (Provider provider : registered(required, priority)) {
-            if (tried.contains(provider) || mismatch(required, provider).isPresent()) {
+            if (tried.contains(provider)
+                    || !allowed.test(provider)
+                    || mismatch(required, provider).isPresent()) {
                 continue;
             }
             int order = best.isEmpty() ? 0 : compare(provider, best.get(0));

@@ -9,6 +9,7 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.route.Router;
+import io.mpreg.engine.rpc.spi.ProviderOptions;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.wire.name.Version;
 import java.util.Collection;
@@ -55,10 +56,10 @@ public final class Providers {
             ClientContext owner,
             FunctionHandler handler,
             RpcHost host,
-            boolean retries,
+            ProviderOptions options,
             Predicate<Attempt> diversion) {
         return new LocalProvider(
-                descriptor, owner, handler, host, successors, steps, retries, diversion);
+                descriptor, owner, handler, host, successors, steps, options, diversion);
     }
 
     /**

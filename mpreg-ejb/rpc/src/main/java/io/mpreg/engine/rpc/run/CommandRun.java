@@ -1,7 +1,9 @@
 package io.mpreg.engine.rpc.run;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Priority;
 import io.mpreg.api.Value;
 import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.rpc.Cacheability;
@@ -9,6 +11,7 @@ import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.rpc.graph.CallArguments;
 import io.mpreg.engine.rpc.graph.CommandEnd;
@@ -175,20 +178,47 @@ final class CommandRun implements Attempt.Listener {
         Optional<Provider> next =
                 attempts() - unreadable < services.settings().maxAttempts()
                         ? services.selector()
-                                .choose(plan.requirements(), invocation.priority(), tried)
+                                .choose(
+                                        plan.requirements(),
+                                        invocation.priority(),
+                                        tried,
+                                        this::mayCall)
                         : Optional.empty();
         if (next.isPresent()) {
             invoke(next.get(), invocation);
         } else if (lastFailure != null) {
             end(lastFailure);
         } else {
-            end(
-                    new CommandEnd.Failed(
-                            ErrorCode.UNKNOWN_FUNCTION,
-                            services.selector()
-                                    .noProviderMessage(
-                                            plan.requirements(), invocation.priority())));
+            end(withoutProvider(invocation.priority()));
         }
+    }
+
+    /* A publisher needs no right to call the functions of its topic. */
+    private boolean mayCall(Provider candidate) {
+        return CallRights.mayCall(
+                        owner.caller.permissions(),
+                        plan.requirements().function(),
+                        candidate.privateTo())
+                || owner.isTriggered();
+    }
+
+    private CommandEnd withoutProvider(Priority priority) {
+        Optional<Provider> closed =
+                services.selector()
+                        .choose(plan.requirements(), priority, tried, other -> !mayCall(other));
+        if (closed.isEmpty()) {
+            return new CommandEnd.Failed(
+                    ErrorCode.UNKNOWN_FUNCTION,
+                    services.selector().noProviderMessage(plan.requirements(), priority));
+        }
+        MpregException denial =
+                owner.caller
+                        .permissions()
+                        .deny(
+                                Action.CALL,
+                                plan.requirements().function(),
+                                CallRights.whyPrivate(closed.get().privateTo()));
+        return new CommandEnd.Failed(ErrorCode.FORBIDDEN, String.valueOf(denial.getMessage()));
     }
 
     private void invoke(Provider next, Invocation invocation) {

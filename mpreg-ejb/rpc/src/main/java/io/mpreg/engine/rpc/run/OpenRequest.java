@@ -16,6 +16,7 @@ import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.wire.rpc.TriggeredCalls;
 import io.mpreg.wire.rpc.WorkflowOptions;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
@@ -47,6 +48,9 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest, Drive
     final RequestEvents events;
     final Duration timeout;
     final long acceptedAt;
+
+    /** True for the call of a message without a guarantee. It is set before the request begins. */
+    boolean triggered;
 
     private @Nullable Instant acceptedInstant;
     private final Consumer<OpenRequest> onEnd;
@@ -130,6 +134,20 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest, Drive
     /** Returns the time from which its commands have waited, on the monotonic clock. */
     long submittedAt() {
         return acceptedAt;
+    }
+
+    /** Returns whether a command has failed because its arguments do not fit its function. */
+    public final boolean hasUnreadableArguments() {
+        return commands().stream()
+                .anyMatch(
+                        run ->
+                                run.outcome() instanceof CommandEnd.Failed failed
+                                        && failed.type().isUnreadable());
+    }
+
+    /** Returns whether a publication has caused the request. */
+    final boolean isTriggered() {
+        return triggered || TriggeredCalls.includes(request);
     }
 
     /** Returns whether the request is in storage, and outlives this object. */

@@ -103,6 +103,13 @@ public final class OpenRequests {
         return begin(create(request, caller, false));
     }
 
+    /** Starts the call that a publication without a guarantee causes. */
+    public OpenRequest acceptTriggered(RpcRequest request, ClientContext caller) {
+        OpenRequest call = create(request, caller, false);
+        call.triggered = true;
+        return begin(call);
+    }
+
     /**
      * Makes one try of a single call from a queue. As for a step, its time begins when its function
      * does.

@@ -7,6 +7,7 @@ import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.DecisionTally;
 import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowReport;
@@ -28,7 +29,7 @@ public interface SessionRpc extends RpcClient {
      */
     Registration registerHere(
             FunctionSpec spec,
-            boolean longRetries,
+            ProviderOptions options,
             FunctionHandler handler,
             Consumer<MpregException> revoked);
 
@@ -36,6 +37,19 @@ public interface SessionRpc extends RpcClient {
      * Returns a future that completes when all nodes know the registrations so far. It never fails.
      */
     CompletableFuture<?> announced();
+
+    /**
+     * The result of a request.
+     *
+     * @param unreadable whether a function has not run because the arguments do not fit it
+     */
+    record Answer(RpcResult result, boolean unreadable) {}
+
+    /** Starts a request that is not stored. Cancelling the future cancels it. */
+    CompletableFuture<Answer> ask(RpcRequest request);
+
+    /** Returns whether a function is provided, but only for other applications. */
+    boolean isPrivateToOthers(String function);
 
     /** Cancels a request of any node. */
     CompletableFuture<Boolean> cancelAsync(String requestId);

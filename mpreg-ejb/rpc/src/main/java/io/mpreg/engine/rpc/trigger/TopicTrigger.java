@@ -139,7 +139,10 @@ final class TopicTrigger implements StoringListener {
     private void call(UnifiedMessage message) {
         CompletableFuture<RpcResult> result;
         try {
-            result = triggers.requests.accept(call.request(message), call.caller(message)).result();
+            result =
+                    triggers.requests
+                            .acceptTriggered(call.request(message), call.caller(message))
+                            .result();
         } catch (RuntimeException e) {
             result = CompletableFuture.failedFuture(e);
         }

@@ -43,13 +43,14 @@ record LoadedCall(StoredCall stored, Graph graph, ClientContext caller) {
     }
 
     /** Returns the reason why the submitter may not make a call now; empty if it may. */
-    Optional<MpregException> denial(CommandPlan plan) {
+    Optional<MpregException> denial(CommandPlan plan, ProviderSelector selector) {
         Permissions rights = caller.permissions();
         try {
-            if (!rights.isUnrestricted()
+            if ((rights.settings().secured() || !rights.isUnrestricted())
                     && !plan.isBuiltIn()
                     && !TriggeredCalls.includes(request())) {
                 rights.authorize(Action.CALL, plan.command().function());
+                selector.authorize(plan.command().function(), rights);
             }
             return Optional.empty();
         } catch (MpregAccessException denied) {

@@ -304,7 +304,7 @@ final class Workflow implements WorkflowView.Present {
 
     /** Pauses a call that its author may not make now. */
     private boolean isAllowed(CommandPlan plan, long now) {
-        Optional<MpregException> denial = call.denial(plan);
+        Optional<MpregException> denial = call.denial(plan, store.services.requests().selector());
         if (denial.isPresent()) {
             pause(
                     verdicts.denied(
@@ -456,7 +456,7 @@ final class Workflow implements WorkflowView.Present {
 
     /** Yields true once a wait has a signal, and false if it cannot tell yet which one will. */
     CompletableFuture<Boolean> signal(SentSignal signal, Permissions by) {
-        CallRights.authorizeCancel(by, call.stored().caller(), call.request());
+        CallRights.authorizeSignal(by, signal.name(), call.stored().caller(), call.request());
         if (resident.halt != null) {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE, "the workflow is moving to another node");

@@ -13,6 +13,7 @@ import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.archive.EndedWorkflow;
@@ -79,9 +80,14 @@ public final class WorkflowQueries {
         return ended(id, reader).flatMap(results::read);
     }
 
-    private Optional<EndedWorkflow> ended(String id, Permissions reader) {
+    private Optional<EndedWorkflow> ended(String id) {
         Optional<EndedWorkflow> entry = results.find(id);
         store.requireOpen();
+        return entry;
+    }
+
+    private Optional<EndedWorkflow> ended(String id, Permissions reader) {
+        Optional<EndedWorkflow> entry = ended(id);
         entry.ifPresent(found -> found.origin().authorizeReading(id, reader));
         return entry;
     }
@@ -177,7 +183,11 @@ public final class WorkflowQueries {
 
     /** Returns whether a workflow that has ended took a signal, and refuses any other for it. */
     boolean hasEndedWith(SentSignal signal, Permissions by) {
-        EndedWorkflow ended = ended(signal.requestId(), by).orElse(null);
+        EndedWorkflow ended =
+                (CallRights.isGranted(by, signal.name())
+                                ? ended(signal.requestId())
+                                : ended(signal.requestId(), by))
+                        .orElse(null);
         if (ended == null) {
             return false;
         }
