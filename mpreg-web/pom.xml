@@ -121,6 +121,23 @@
               </target>
             </configuration>
           </execution>
+          <execution>
+            <id>npm-package</id>
+            <phase>package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <copy todir="target/npm" overwrite="true" encoding="UTF-8">
+                  <fileset dir="src/main/npm"/>
+                  <fileset file="src/main/webapp/mpreg.js"/>
+                  <filterchain><replacestring from="@version@" to="${project.version}"/></filterchain>
+                </copy>
+                <tar destfile="target/mpreg-${project.version}.tgz" compression="gzip">
+                  <tarfileset dir="target/npm" prefix="package"/>
+                </tar>
+              </target>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -97,6 +97,7 @@
                 <delete file="${folder}.zip"/>
                 <unzip src="${io.mpreg:mpreg-installer:zip}" dest="${folder}"/>
                 <copy file="${root}/mpreg-api/target/mpreg-api-${project.version}-javadoc.jar" tofile="${folder}/mpreg-api-javadoc.jar"/>
+                <copy file="${root}/mpreg-web/target/mpreg-${project.version}.tgz" todir="${folder}/npm"/>
                 <copy todir="${folder}/bin">
                   <fileset dir="${root}/mpreg-ejb/cli/src/main/bin"/>
                 </copy>

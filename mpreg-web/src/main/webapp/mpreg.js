@@ -61,6 +61,7 @@ const EDITION_OPTIONS = {
   longRetries: [false, false, false, true],
   undoOnPurpose: [false, false, false, true],
   keepResults: [false, false, false, true],
+  privateFunctions: [false, false, false, true],
 };
 /** Operations that carry commands. */
 const WITH_COMMANDS = /^rpc\.(call|submit|explain)$/;
@@ -196,7 +197,7 @@ export function inOrder(...commands) {
  * @typedef {object} Options
  * @property {string} [client] the name of the application, for the node
  * @property {"0.2"|"0.3"|"0.4"|"0.5"} [compatibility] the release that the program was written for; "0.4" unless set. It sets the
- *   defaults of the next eight options, see docs/reference/editions.md
+ *   defaults of the next nine options, see docs/reference/editions.md
  * @property {boolean} [namesYield] whether a persistent name stops refusing publishers after a day without a subscriber
  * @property {boolean} [oneEventEach] whether consecutive steps that wait for the same pattern need an event each
  * @property {boolean} [strictIds] whether a workflow is refused while an absent node may have its id
@@ -205,12 +206,16 @@ export function inOrder(...commands) {
  * @property {boolean} [keepResults] whether a workflow's result stays for its whole time, however many others end
  * @property {boolean} [typedReferences] whether the arguments of `invoke` are always data
  * @property {boolean} [longRetries] whether a message that a consumer, persistent subscriber or function by topic rejects gets 20 tries over a day
+ * @property {boolean} [privateFunctions] whether a secured node lets only this user call a function that is not `exported`
  * @property {number} [timeoutMs] the request timeout; 30 000 unless set
  * @property {number} [patienceMs] the time that a request waits for a connection; 10 000 unless set
  * @property {number} [heartbeatMs] the time between two pings; 20 000 unless set
  * @property {number} [firstRetryMs] the wait before the first new attempt to connect; 200 unless set
  * @property {number} [longestRetryMs] the longest such wait; 10 000 unless set
  * @property {number} [openRequests] the limit of requests in flight; 10 000 unless set
+ * @property {string} [user] the login at a secured node, with `password`
+ * @property {string} [password]
+ * @property {string | (() => string | Promise<string>)} [token] a bearer token in place of these, or a function that gives the current one
  * @property {() => Promise<string>} [ticket] gets a ticket for each connection, where the node is secured: {@link ticket}
  * @property {typeof WebSocket} [WebSocket] the WebSocket to use, where there is no global one
  * @property {(text: string) => any} [parse] reads a frame; `JSON.parse` unless set, which rounds numbers of more than 15 digits
@@ -618,8 +623,32 @@ export async function connect(url, options = {}) {
  * @returns {Promise<string>}
  */
 export async function ticket({ token } = {}) {
-  const shown = token ? { credentials: "omit", headers: { Authorization: `Bearer ${token}` } } : { credentials: "include" };
-  const answer = await fetch(new URL("api/ticket", import.meta.url), { method: "POST", ...shown });
+  return ticketOf(import.meta.url, token && `Bearer ${token}`);
+}
+
+/* Returns the HTTP address of a path beside a node's WebSocket or this module. */
+function beside(node, path) {
+  const url = new URL(path, new URL(node, globalThis.location?.href));
+  url.protocol = url.protocol.replace("ws", "http");
+  return url;
+}
+
+/* Returns the option `ticket` for the login among the options, if there is one. */
+function loginOf(node, { user, password, token, ticket }) {
+  const given = Object.entries({ user, token, ticket }).filter(([, value]) => value != null);
+  if (given.length > 1 || (user == null) !== (password == null)) {
+    throw new MpregError("MPREG-2001", "give one login: user with password, or token, or ticket", { field: given[0]?.[0] ?? "user" });
+  }
+  if (user != null) {
+    const pair = String.fromCharCode(...new TextEncoder().encode(`${user}:${password}`));
+    return () => ticketOf(node, `Basic ${btoa(pair)}`);
+  }
+  return token == null ? ticket : async () => ticketOf(node, `Bearer ${typeof token === "function" ? await token() : token}`);
+}
+
+async function ticketOf(node, authorization) {
+  const shown = authorization ? { credentials: "omit", headers: { Authorization: authorization } } : { credentials: "include" };
+  const answer = await fetch(beside(node, "api/ticket"), { method: "POST", signal: AbortSignal.timeout(HELLO_MS), ...shown });
   const body = await answer.json().catch(() => ({}));
   if (!answer.ok || !body.ticket) {
     const code = body.code ?? (answer.status >= 500 ? UNAVAILABLE : NOT_AUTHENTICATED);
@@ -632,8 +661,7 @@ export async function ticket({ token } = {}) {
 /* Asks a node why it refuses this page, because browsers hide the answer to a handshake. Null if it gives no reason. */
 async function refusalOf(node) {
   try {
-    const url = new URL("access", new URL(node, globalThis.location?.href));
-    url.protocol = url.protocol.replace("ws", "http");
+    const url = beside(node, "access");
     const { code, message } = await (await fetch(url, { credentials: "omit", signal: AbortSignal.timeout(5_000) })).json();
     return isRefusal({ code }) ? new MpregError(code, message) : null;
   } catch {
@@ -704,6 +732,9 @@ function correlationOf(message) {
 
 function ownNode() {
   const url = new URL("ws", import.meta.url);
+  if (url.protocol === "file:") {
+    throw new MpregError("MPREG-2001", "no node has served this module; give connect a URL such as ws://HOST:9080/mpreg/ws", { field: "url" });
+  }
   url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
   return url;
 }
@@ -881,9 +912,10 @@ export class Mpreg {
       parse: JSON.parse,
       ...options,
       ...editionOf(options ?? {}),
+      ticket: loginOf(this.#url, options ?? {}),
     };
     if (!this.#options.WebSocket) {
-      throw new MpregError(UNAVAILABLE, "there is no WebSocket here; give one in the options");
+      throw new MpregError(UNAVAILABLE, "there is no WebSocket here; use Node.js 22, or give one in the options, such as that of the package ws");
     }
     this.#open();
   }
@@ -1115,15 +1147,19 @@ export class Mpreg {
    * @param {string} name
    * @param {(invocation: Invocation) => any} handler
    * @param {{version?: string, functionId?: string, resources?: string[], tags?: string[], idempotent?: boolean,
-   *   concurrency?: number, description?: string, topics?: string[], publishTo?: string}} [options]
+   *   concurrency?: number, description?: string, topics?: string[], publishTo?: string, exported?: boolean}} [options] `exported`
+   *   lets other users call it, see {@link Options.privateFunctions}
    * @returns {Promise<Registration>}
    */
-  async register(name, handler, options = {}) {
+  async register(name, handler, { exported, ...options } = {}) {
     const key = `${name}\n${options.version ?? "1"}`;
     if (this.#functions.has(key)) {
       throw new MpregError(CONFLICT, `this client provides '${name}' at that version already`);
     }
     const provided = { handler, provider: null, fields: { ...options, function: name } };
+    if (this.#options.privateFunctions && !exported) {
+      provided.fields.private = true;
+    }
     this.#functions.set(key, provided);
     try {
       await this.#request("rpc.register", provided.fields, {}, (reply) => this.#placed(provided, reply));

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { controlTopics, correlated, MpregError, ticket } from "./mpreg.mjs";
+import { connect, controlTopics, correlated, MpregError, ticket } from "./mpreg.mjs";
 import { node } from "./scripted-node.mjs";
 
 const tick = () => new Promise((resolve) => setTimeout(resolve, 5));
@@ -788,6 +788,40 @@ test("connects with a fresh token when one expires, and reports a refused one", 
   token = "second";
   await mpreg.publish("a");
   assert.match(it.last().url, /ticket=second$/);
+});
+
+test("logs in at the node of its URL, with a password or the current token", async () => {
+  const asked = [];
+  globalThis.fetch = async (url, { headers }) => Response.json({ ticket: asked.push(`${url} ${headers.Authorization}`) });
+  const it = node();
+  await it.connect({ user: "jürgen", password: "a:€" });
+  await it.connect({ token: "fixed" });
+  await it.connect({ token: async () => "current" });
+  assert.deepEqual(asked, [
+    `http://node/mpreg/api/ticket Basic ${Buffer.from("jürgen:a:€").toString("base64")}`,
+    "http://node/mpreg/api/ticket Bearer fixed",
+    "http://node/mpreg/api/ticket Bearer current",
+  ]);
+  assert.match(it.last().url, /ticket=3$/);
+});
+
+test("refuses half a login, two logins, and a missing URL outside a page", async () => {
+  for (const login of [{ user: "bob" }, { password: "secret" }, { user: "bob", password: "secret", token: "t" }]) {
+    await assert.rejects(node().connect(login), { code: "MPREG-2001", message: /give one login/ });
+  }
+  await assert.rejects(connect(), { code: "MPREG-2001", message: /give connect a URL/ });
+});
+
+test("keeps a function private in edition 0.5, unless it is exported", async () => {
+  const it = node({ "rpc.register": () => ({ provider: "p" }) });
+  const current = await it.connect({ compatibility: "0.5" });
+  await current.register("own", () => 1);
+  await current.register("open", () => 1, { exported: true });
+  await (await it.connect()).register("old", () => 1);
+  assert.deepEqual(
+    it.of("rpc.register").map((frame) => frame.private),
+    [true, undefined, undefined],
+  );
 });
 
 test("fills the templates of control topics", () => {
