@@ -118,6 +118,7 @@
     <narayana.version>7.0.2.Final</narayana.version>
     <hibernate-validator.version>8.0.2.Final</hibernate-validator.version>
     <testng.version>7.12.0</testng.version>
+    <openapi-generator.version>7.27.0</openapi-generator.version>
     <jmh.version>1.37</jmh.version>
     <jnats.version>2.21.5</jnats.version>
     <arquillian.version>1.10.2.Final</arquillian.version>

@@ -169,6 +169,9 @@
             <mpreg.test.postgresql>${project.basedir}/../orders/postgresql</mpreg.test.postgresql>
             <mpreg.test.mariadb>${project.basedir}/../orders/mariadb</mpreg.test.mariadb>
             <mpreg.test.cli>${project.basedir}/../cli/mpreg</mpreg.test.cli>
+            <mpreg.test.manual>${project.basedir}/../../docs/README.md</mpreg.test.manual>
+            <mpreg.test.npm>${project.basedir}/../../mpreg-web/target/mpreg-${project.version}.tgz</mpreg.test.npm>
+            <mpreg.test.generator>${project.basedir}/../contract/target/dependency/openapi-generator-cli.jar</mpreg.test.generator>
             <mpreg.test.console>${project.basedir}/../../mpreg-web/src/test/js/console.browser.mjs</mpreg.test.console>
             <!-- Browsers speak HTTP/2 over TLS; on WildFly they use the plain port. -->
             <mpreg.test.console-tls>true</mpreg.test.console-tls>

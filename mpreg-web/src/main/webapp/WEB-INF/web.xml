@@ -35,6 +35,7 @@
   <filter>
     <filter-name>browser</filter-name>
     <filter-class>io.mpreg.web.endpoint.BrowserFilter</filter-class>
+    <async-supported>true</async-supported>
   </filter>
   <filter-mapping>
     <filter-name>browser</filter-name>
@@ -123,6 +124,7 @@
   <servlet>
     <servlet-name>rest</servlet-name>
     <servlet-class>io.mpreg.web.rest.RestServlet</servlet-class>
+    <async-supported>true</async-supported>
   </servlet>
   <servlet-mapping>
     <servlet-name>rest</servlet-name>

@@ -44,7 +44,7 @@ class SubpackageRules {
                     Map.entry(
                             "rpc",
                             "cluster trigger durable workflow peer archive fit history collect run await provider graph spi"),
-                    Map.entry("session", "admin cache lock queue rpc topic core spi"),
+                    Map.entry("session", "admin cache lock poll queue rpc topic core spi"),
                     Map.entry("topic", "table"),
                     Map.entry("transport", "spi"));
 

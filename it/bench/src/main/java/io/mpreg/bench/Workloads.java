@@ -62,7 +62,7 @@ public final class Workloads {
                     WorkloadSpec.of("queue", QueueWorkload::new)
                             .on("liberty", StartMode.ARCHIVED)
                             .beside("artemis nats rabbitmq")
-                            .takes("rounds seconds warm-up ways bytes in-flight"),
+                            .takes("rounds seconds warm-up ways http bytes in-flight"),
                     WorkloadSpec.of("replicated-queue", ReplicatedQueueWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .beside("nats rabbitmq")

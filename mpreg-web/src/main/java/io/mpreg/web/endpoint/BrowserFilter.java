@@ -61,6 +61,9 @@ public class BrowserFilter extends HttpFilter {
             }
         }
         chain.doFilter(request, response);
+        if (request.isAsyncStarted()) {
+            return;
+        }
         String cause = response.getHeader(RefusalHeader.NAME);
         if (cause != null
                 && response.getStatus() == HttpServletResponse.SC_UNAUTHORIZED
@@ -78,7 +81,7 @@ public class BrowserFilter extends HttpFilter {
         response.setHeader("Access-Control-Allow-Methods", "GET, POST, PUT, PATCH, DELETE");
         response.setHeader(
                 "Access-Control-Allow-Headers",
-                "Authorization, Content-Type, If-Match, If-None-Match");
+                "Authorization, Content-Type, If-Match, If-None-Match, Idempotency-Key, traceparent, tracestate");
         response.setHeader("Access-Control-Expose-Headers", "ETag, Location, Retry-After");
     }
 

@@ -11,21 +11,53 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Passes {@code /api/v1/*} and {@code /metrics} to the node. */
 public class RestServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
+    private static final int STOP_SECONDS = 2;
+
+    private final transient Set<AsyncChannel> suspended = ConcurrentHashMap.newKeySet();
 
     @Inject private transient @Nullable AdminPort port;
 
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        write(request, response, answer(request));
+        RestResponse answer = answer(request);
+        if (answer.pending().isPresent()) {
+            AsyncChannel channel = AsyncChannel.start(request, answer.pending().get());
+            suspended.add(channel);
+            var unused = channel.ended().thenRun(() -> suspended.remove(channel));
+        } else {
+            write(request, response, answer);
+        }
+    }
+
+    /** Answers the suspended requests, which WildFly cannot end once this module has stopped. */
+    @Override
+    public void destroy() {
+        suspended.forEach(AsyncChannel::abandon);
+        try {
+            CompletableFuture.allOf(
+                            suspended.stream()
+                                    .map(AsyncChannel::ended)
+                                    .toArray(CompletableFuture<?>[]::new))
+                    .get(STOP_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            log(suspended.size() + " waiting requests end without an answer");
+        }
     }
 
     private RestResponse answer(HttpServletRequest request) throws IOException {
@@ -38,10 +70,10 @@ public class RestServlet extends HttpServlet {
                     ? node.scrape(user, address)
                     : RestResponse.problem(RestResponse.wrongMethod("GET"));
         }
-        Map<String, String> conditions = new HashMap<>();
-        for (String name : List.of("If-Match", "If-None-Match", "Content-Length")) {
+        Map<String, String> headers = new HashMap<>();
+        for (String name : RestRequest.HEADERS) {
             if (request.getHeader(name) != null) {
-                conditions.put(name, String.join(",", Collections.list(request.getHeaders(name))));
+                headers.put(name, String.join(",", Collections.list(request.getHeaders(name))));
             }
         }
         // The raw path, because a name may contain an encoded slash.
@@ -54,7 +86,7 @@ public class RestServlet extends HttpServlet {
                         method,
                         path,
                         Objects.requireNonNullElse(request.getQueryString(), ""),
-                        conditions,
+                        headers,
                         request.getInputStream()));
     }
 

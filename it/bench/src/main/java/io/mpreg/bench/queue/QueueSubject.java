@@ -30,6 +30,9 @@ record QueueSubject(
     /** The way of {@link #DEFAULTS} on two servers with a witness. */
     static final String PAIR = "pair";
 
+    /** The way of {@link #SOCKET} with workers that poll over HTTP. */
+    static final String HTTP = "http";
+
     static final String MPREG = "mpreg";
 
     boolean isMpreg() {

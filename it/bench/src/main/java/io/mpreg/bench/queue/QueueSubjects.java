@@ -78,8 +78,8 @@ final class QueueSubjects implements AutoCloseable {
                                 acknowledged));
     }
 
-    /** A node on a server. */
-    void server(Product product) throws Exception {
+    /** A node on a server, with or without the way {@code http}. */
+    void server(Product product, boolean http) throws Exception {
         lines.progress("starting " + product.label());
         Path place = servers.folder("queue-server");
         RunningNode node =
@@ -111,6 +111,12 @@ final class QueueSubjects implements AutoCloseable {
                                 receiver.queues(),
                                 bytes,
                                 n));
+        if (http) {
+            addMpreg(
+                    QueueSubject.HTTP,
+                    FORCED,
+                    n -> new HttpWorkers(sender.queues(), node.spec().http(), bytes, n));
+        }
     }
 
     /**

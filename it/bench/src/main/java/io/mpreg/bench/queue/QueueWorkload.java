@@ -30,6 +30,7 @@ public final class QueueWorkload implements Workload {
         List<String> ways = options.choices("ways", QueueSubject.IN_VM, QueueSubject.SOCKET);
         boolean inVm = ways.contains(QueueSubject.IN_VM);
         boolean socket = ways.contains(QueueSubject.SOCKET);
+        boolean http = options.choice("http", "false", "true").equals("true") && socket;
         int bytes = options.number("bytes", 1024);
         int inFlight = options.number("in-flight", 512);
         try (QueueSubjects line = new QueueSubjects(root, lines, bytes, inFlight)) {
@@ -37,7 +38,7 @@ public final class QueueWorkload implements Workload {
                 line.node();
             }
             if (socket) {
-                line.server(product);
+                line.server(product, http);
             }
             if (options.measures("artemis")) {
                 line.artemis(inVm, socket);
@@ -62,6 +63,15 @@ public final class QueueWorkload implements Workload {
             settings.put("inFlight", inFlight);
             settings.put("on", product.label());
             print(lines, line.contenders(), settings, QueueWorkload::target);
+            if (http) {
+                lines.ratio(
+                        "messages_per_s",
+                        "websocket",
+                        line.rates(QueueSubject.HTTP),
+                        line.rates(QueueSubject.SOCKET),
+                        0.5,
+                        Map.of("way", QueueSubject.HTTP));
+            }
         }
     }
 

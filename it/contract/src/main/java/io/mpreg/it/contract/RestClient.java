@@ -36,7 +36,8 @@ public final class RestClient {
                 HttpResponse.BodyHandlers.ofString());
     }
 
-    static Fields json(HttpResponse<String> response) {
+    /** Parses the body of a response. */
+    public static Fields json(HttpResponse<String> response) {
         return Fields.of(Json.parse(response.body().getBytes(StandardCharsets.UTF_8)));
     }
 }

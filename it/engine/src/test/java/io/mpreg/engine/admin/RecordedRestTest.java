@@ -35,6 +35,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,9 +77,9 @@ class RecordedRestTest extends RestFixture {
     private static final Pattern SUCCESS =
             Pattern.compile("> (\\w+) ([^ ?\n]+).*\n< (20\\d) .*json\n(?:< \\w+: .*\n)*< (.*)");
     private static final Pattern ULID = Pattern.compile("(?<![0-9A-Z])0[0-9A-HJKMNP-TV-Z]{25}");
-    private static final Pattern VARIABLE = Pattern.compile("(?<!\")\\$\\w+|\\$lease");
+    private static final Pattern VARIABLE = Pattern.compile("(?<!\")\\$\\w+|\\$lease|\\$receipt");
     private static final Pattern REMEMBERED =
-            Pattern.compile("\"(cursor|restore|session|task|lease)\":\"([^\"]+)\"");
+            Pattern.compile("\"(cursor|restore|session|task|lease|receipt)\":\"([^\"]+)\"");
     private static final String TEXT = "\"(?:[^\"\\\\]|\\\\.)*+\"";
     private static final String VALUE = "(?:" + TEXT + "|-?[0-9][0-9.E-]*)";
     private static final Pattern FIELD =
@@ -300,11 +301,13 @@ class RecordedRestTest extends RestFixture {
         REMEMBERED
                 .matcher(body)
                 .results()
+                .filter(one -> !one.group(2).equals("junk"))
                 .forEach(one -> variables.put(one.group(1), one.group(2)));
         List<String> response = new ArrayList<>();
         response.add(last.status() + " " + last.body().contentType());
         new TreeMap<>(last.headers()).forEach((name, value) -> response.add(name + ": " + value));
-        if (Arrays.equals(last.body().bytes(), Json.write(API.document().fields()))) {
+        if (Stream.of(API.document().fields(), MessagingDocument.of(API))
+                .anyMatch(document -> Arrays.equals(last.body().bytes(), Json.write(document)))) {
             response.add("(the document)");
         } else if (!body.isEmpty()) {
             response.add(body);

@@ -103,15 +103,15 @@ public abstract class RestFixture {
         nodes.advance(Duration.ofMillis(millis));
     }
 
-    /** Sends a line such as {@code PUT /queues/mail {'maxDepth':5}}. */
-    protected RestObject send(String line) {
+    /** Begins a request, and does not wait for its response. */
+    TestConnection begin(String line) {
         String[] parts = line.split(" ", 3);
         String[] target = parts[1].split("\\?", 2);
         byte[] body =
                 parts.length > 2 && parts[2].equals("@")
                         ? file
                         : (parts.length > 2 ? parts[2].replace('\'', '"') : "").getBytes(charset);
-        last =
+        return new TestConnection(
                 doors.get(at)
                         .answer(
                                 caller,
@@ -120,7 +120,18 @@ public abstract class RestFixture {
                                         target[0],
                                         target.length > 1 ? target[1] : "",
                                         conditions,
-                                        new ByteArrayInputStream(body)));
+                                        new ByteArrayInputStream(body))));
+    }
+
+    /** Sends a line such as {@code PUT /queues/mail {'maxDepth':5}}. */
+    protected RestObject send(String line) {
+        String[] parts = line.split(" ", 3);
+        String[] target = parts[1].split("\\?", 2);
+        TestConnection connection = begin(line);
+        last =
+                connection.isWaiting()
+                        ? nodes.await(connection.response)
+                        : connection.response.join();
         if (last.stream().isPresent()) {
             return download(last.stream().get());
         }

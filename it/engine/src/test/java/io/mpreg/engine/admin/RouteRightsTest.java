@@ -55,6 +55,11 @@ class RouteRightsTest extends RestFixture {
             operator | send on spare | POST /queues/q/messages/move {'target':'spare'}
             operator | cancel on f | POST /workflows/w/decide {'decision':'EDIT','step':'s','args':[1]}
             operator | call on f | POST /workflows/w/decide {'decision':'EDIT','step':'s','args':[2]}
+            client | consume on q | POST /queues/q/receive {'group':'workers'}
+            client | consume on q | POST /queues/q/ack {'receipts':[]}
+            client | consume on q | POST /queues/q/reject {'receipts':[]}
+            client | consume on q | POST /queues/q/extend {'receipts':[],'ms':1}
+            client | call on f | POST /functions/f/call
             viewer | monitor on session.list | GET /traffic/clients
             viewer | monitor on session.list | GET /traffic/applications
             viewer | monitor on session.list | GET /traffic/users
@@ -138,7 +143,9 @@ class RouteRightsTest extends RestFixture {
         audit.clear();
         caller = user(name, "mpreg-" + role);
         send(request);
-        if (!request.startsWith("GET") || request.equals("GET /backup")) {
+        if (request.matches("POST /(queues/q/(receive|ack|reject|extend)|functions).*")) {
+            assertThat(audit).isEmpty();
+        } else if (!request.startsWith("GET") || request.equals("GET /backup")) {
             assertThat(audit)
                     .anyMatch(
                             line ->

@@ -15,8 +15,11 @@ import io.mpreg.api.schedule.ScheduleSpec;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.engine.session.DetachedCaller;
+import io.mpreg.engine.session.spi.PollSpec;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The rows of {@link RightsTest}: the ways in which user bob gets or causes something below {@code
@@ -69,6 +72,52 @@ enum GuardedWay {
         @Override
         void attach(MpregClient bob, Runnable effect) {
             consume(bob, SECRET, effect);
+        }
+    },
+    POLL {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            hr.queues().create(QueueSpec.named(POLLED));
+            hr.queues().bind(QueueBinding.of(POLLED, SECRET));
+        }
+
+        @Override
+        void request(DetachedCaller bob, Runnable effect) {
+            PollSpec poll =
+                    new PollSpec(
+                            ConsumerSpec.of(POLLED),
+                            false,
+                            1,
+                            Duration.ofSeconds(20),
+                            Optional.empty());
+            var unused =
+                    bob.poll(poll)
+                            .thenAccept(answer -> answer.messages().forEach(one -> effect.run()));
+        }
+    },
+    SIGNAL_BY_RULE {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            // Bob ends the first wait while he still has his right.
+            submit(
+                    hr,
+                    RpcRequest.inOrder(
+                                    Command.of("first", "mpreg.echo", APPROVAL),
+                                    Command.of("second", "signalled", APPROVAL))
+                            .requestId("raise"));
+        }
+
+        @Override
+        void observe(MpregClient hr, Runnable effect) {
+            provide(hr, FunctionSpec.named("signalled"), effect);
+        }
+
+        @Override
+        void request(DetachedCaller bob, Runnable effect) {
+            var unused =
+                    bob.client()
+                            .rpc()
+                            .signalAsync("raise", "payroll.approved", 1, Optional.empty());
         }
     },
     UNDECIDED_TRANSACTION {
@@ -137,6 +186,8 @@ enum GuardedWay {
     static final String PUBLIC = "go";
 
     private static final Ulid TRANSACTION = new Ulid(1, 1);
+    private static final String POLLED = "payroll.polled";
+    private static final Ref APPROVAL = Ref.signal("payroll.approved");
     private static final String JMS = "jms.durable.audit.1";
 
     /** Makes what outlasts a restart. */
@@ -147,6 +198,9 @@ enum GuardedWay {
 
     /** Opens what ends with its node or its right. */
     void attach(MpregClient bob, Runnable effect) {}
+
+    /** Makes a request over HTTP, each time after he has attached. */
+    void request(DetachedCaller bob, Runnable effect) {}
 
     /** Lets another user look out for the effect. */
     void observe(MpregClient hr, Runnable effect) {}

@@ -53,7 +53,9 @@ class RightsTest {
                             "mpreg.transport.secured",
                             "true",
                             "mpreg.security.rule.inspect",
-                            "allow transport on transaction.get to user:bob")
+                            "allow transport on transaction.get to user:bob",
+                            "mpreg.security.rule.approve",
+                            "allow signal on payroll.approved to user:bob")
                     .form("a", "b", "c");
     private final Set<GuardedWay> effects = EnumSet.noneOf(GuardedWay.class);
 
@@ -87,6 +89,16 @@ class RightsTest {
             way.offer(client("a", "hr"));
             try {
                 way.attach(client("a", "bob"), () -> effects.add(way));
+                way.request(
+                        lab.node("a")
+                                .sessions()
+                                .detached(
+                                        new Caller(
+                                                "http 127.0.0.1:1",
+                                                "bob",
+                                                Set.of("mpreg-client"),
+                                                Caller.Origin.REMOTE)),
+                        () -> effects.add(way));
             } catch (MpregAccessException denied) {
                 // Only the effects count.
             }

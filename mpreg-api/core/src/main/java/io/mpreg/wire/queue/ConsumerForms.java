@@ -49,7 +49,8 @@ public final class ConsumerForms {
      */
     public static final String LONG_RETRIES = "longRetries";
 
-    private static final Form<Refusal> REFUSAL =
+    /** The fields of a rejection. */
+    public static final Form<Refusal> REFUSAL =
             Form.builder(Refusal.class)
                     .preset("action", Refusal.Action.REQUEUE)
                     .omitPreset("delay", "reason")

@@ -41,7 +41,8 @@ import java.util.function.Supplier;
  * The REST API and the Prometheus scrape of a node. Any node answers for its whole cluster; a
  * scrape covers one node.
  *
- * <p><b>Threads.</b> Thread-safe. A request blocks its thread.
+ * <p><b>Threads.</b> Thread-safe. A request blocks its thread, unless its response is {@linkplain
+ * RestResponse#pending pending}.
  *
  * <p><b>Failure.</b> Every error becomes a problem response.
  */
@@ -79,19 +80,22 @@ public final class Administration implements AutoCloseable {
         reader = new RequestReader(api, settings.session().maxFrame());
         history = new MetricHistory(node.metrics(), platform.clock());
         BackupResource backups = new BackupResource(node, settings, platform, refused::increment);
+        Scheduler workers = new Scheduler(platform.workers(), platform, () -> closed);
         routes =
                 new Routes(
                         node,
                         history,
                         platform,
+                        workers,
                         settings.data(),
                         configuration,
                         Row.of(api.document().fields()),
+                        Row.of(MessagingDocument.of(api)),
                         backups,
                         refused::increment);
 
         node.monitor().gauge("rest.refused", refused::sum);
-        sampling = new Scheduler(platform.workers(), platform, () -> closed).loop();
+        sampling = workers.loop();
         sampling.every(MetricHistory.STEP, this::sample);
         sampling.every(MetricHistory.STEP, backups::tidy);
     }
@@ -110,8 +114,10 @@ public final class Administration implements AutoCloseable {
     public RestResponse answer(Caller caller, RestRequest request) {
         TrafficMeter traffic = node.traffic().shared(caller.source());
         RestResponse response = respond(caller, request);
-        traffic.answered(1, response.status() >= 400);
-        traffic.delivered(1, response.body().weight());
+        if (response.pending().isEmpty()) {
+            traffic.answered(1, response.status() >= 400);
+            traffic.delivered(1, response.body().weight());
+        }
         return response;
     }
 
@@ -121,12 +127,16 @@ public final class Administration implements AutoCloseable {
                     checkLogin(caller);
                     OpenApi.Match match = api.match(request.method(), request.path());
                     Inquiry in = new Inquiry(node, caller, reader.read(match, request));
-                    in.permissions().admitRequest();
+                    if (match.operation().flag("x-counted", true)) {
+                        in.permissions().admitRequest();
+                    } else {
+                        in.permissions().admit();
+                    }
                     return response(
                             request,
-                            request.method().equals("GET") && !match.operation().flag("x-audited")
-                                    ? routes.answer(match.route(), in)
-                                    : audited(match, in));
+                            match.operation().flag("x-audited", !request.method().equals("GET"))
+                                    ? audited(match, in)
+                                    : routes.answer(match.route(), in));
                 });
     }
 
@@ -188,7 +198,7 @@ public final class Administration implements AutoCloseable {
         String tag = EntityTag.of(result.text("etag"), body.bytes());
         return request.method().equals("GET")
                         && EntityTag.isListed(
-                                tag, request.conditions().getOrDefault("If-None-Match", ""))
+                                tag, request.headers().getOrDefault("If-None-Match", ""))
                 ? new RestResponse(304, Map.of("ETag", tag), Payload.json(new byte[0]))
                 : new RestResponse(status, Map.of("ETag", tag), body);
     }

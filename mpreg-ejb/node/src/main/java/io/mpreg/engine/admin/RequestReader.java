@@ -41,6 +41,7 @@ final class RequestReader {
             CallWriter.ARGUMENTS.and(
                     "payload",
                     "args.*",
+                    "kwargs.*",
                     "setArgs.*",
                     "commands.after.default",
                     "commands.after.condition",
@@ -66,7 +67,7 @@ final class RequestReader {
             if (parameter.text("in").equals("query") || IN_QUERY.equals(match.names().get(name))) {
                 parameters.put(name, parameter);
             } else {
-                fields.with(name, request.conditions().get(name));
+                fields.with(name, request.headers().get(name));
             }
         }
         // An unset variable in a script must not widen a change to everything.

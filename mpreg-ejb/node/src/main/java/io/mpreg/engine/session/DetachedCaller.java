@@ -15,9 +15,14 @@ import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.SessionHost;
 import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.engine.session.poll.Polls;
 import io.mpreg.engine.session.queue.SendOperations;
 import io.mpreg.engine.session.spi.BreakerForms;
 import io.mpreg.engine.session.spi.ClusterForms;
+import io.mpreg.engine.session.spi.DeliveryReceipt;
+import io.mpreg.engine.session.spi.PollAnswer;
+import io.mpreg.engine.session.spi.PollSpec;
+import io.mpreg.engine.session.spi.ReceiptUse;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.spi.SessionForms;
 import io.mpreg.engine.session.topic.TopicOperations;
@@ -26,6 +31,7 @@ import io.mpreg.wire.cache.Correlated;
 import io.mpreg.wire.cache.EntryForms;
 import io.mpreg.wire.cache.InRegion;
 import io.mpreg.wire.route.RouteForms;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,9 +42,11 @@ import java.util.function.Supplier;
  * A caller without a connection, as of REST. It does the work of an operation through its typed
  * client, or through the methods here where the protocol adds something to that client.
  *
- * <p><b>Threads.</b> Thread-safe. Every method blocks, and belongs inside {@link #perform}.
+ * <p><b>Threads.</b> Thread-safe. Every method that returns no future blocks, and all belong inside
+ * {@link #perform}.
  */
-public record DetachedCaller(SessionHost host, SessionClient client) implements OperationContext {
+public record DetachedCaller(SessionHost host, Polls polls, SessionClient client)
+        implements OperationContext {
 
     @Override
     public Optional<SessionCore> session() {
@@ -51,12 +59,26 @@ public record DetachedCaller(SessionHost host, SessionClient client) implements 
             OperationTable.ALL.authorize(client.permissions(), op);
             return work.get();
         } catch (RuntimeException e) {
-            MpregException error = host.clientError(e, op);
-            throw MpregException.of(
-                    error.code(),
-                    String.valueOf(error.getMessage()),
-                    PendingReply.details(error, op));
+            throw error(op, e);
         }
+    }
+
+    /** Returns the error that a session would report for the failure of an operation. */
+    public MpregException error(String op, Throwable failure) {
+        MpregException error = host.clientError(failure, op);
+        return MpregException.of(
+                error.code(), String.valueOf(error.getMessage()), PendingReply.details(error, op));
+    }
+
+    /** Waits for messages without a thread. Cancelling the result withdraws the poll. */
+    public CompletableFuture<PollAnswer> poll(PollSpec spec) {
+        return polls.poll(client, spec);
+    }
+
+    /** Uses receipts of this node, and returns a future for each. */
+    public List<CompletableFuture<Void>> use(
+            String queue, List<DeliveryReceipt> receipts, ReceiptUse use) {
+        return polls.use(client.permissions(), queue, receipts, use);
     }
 
     /** Sends the message of a {@code queue.send}, and returns the fields of its reply. */

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 /** The request to clients to move to another node, and the wait until they have. */
 final class SessionDrain implements Outgoing {
     private static final Duration POLL = Duration.ofMillis(20);
-    private static final Duration LIMIT = Duration.ofSeconds(3);
+    static final Duration LIMIT = Duration.ofSeconds(3);
     private static final int SIZE = 24;
 
     private final List<SessionCore> sessions;

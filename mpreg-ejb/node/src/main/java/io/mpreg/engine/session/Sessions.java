@@ -15,6 +15,7 @@ import io.mpreg.engine.session.admin.BreakerOperations;
 import io.mpreg.engine.session.admin.SessionDirectory;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.SessionHost;
+import io.mpreg.engine.session.poll.Polls;
 import io.mpreg.engine.session.spi.BreakerForms;
 import io.mpreg.engine.session.spi.Dialect;
 import io.mpreg.engine.session.spi.SessionClient;
@@ -50,6 +51,7 @@ public final class Sessions implements AutoCloseable {
 
     private final SessionHost host;
     private final SessionClients clients;
+    private final Polls polls;
 
     private final Set<SessionCore> open;
     private volatile boolean closed;
@@ -66,6 +68,8 @@ public final class Sessions implements AutoCloseable {
         this.host = new SessionHost(settings, node, platform, ulids, monitor, memory);
         this.clients = clients;
         this.open = host.sessions();
+        this.polls = new Polls(host);
+        polls.gauges(monitor);
         gauges(monitor);
         sweepLater();
     }
@@ -156,7 +160,7 @@ public final class Sessions implements AutoCloseable {
 
     /** Creates a caller who has the client of a session, but no connection. */
     public DetachedCaller detached(Caller caller) {
-        return new DetachedCaller(host, clients.client(caller));
+        return new DetachedCaller(host, polls, clients.client(caller));
     }
 
     /**
@@ -228,10 +232,12 @@ public final class Sessions implements AutoCloseable {
     }
 
     /**
-     * Closes the sessions of remote clients. In-process bridges stay open. Connections that delay
-     * the shutdown close last, because the server then cuts the rest without a close frame.
+     * Closes the sessions and polls of remote clients. In-process bridges stay open. Connections
+     * that delay the shutdown close last, because the server then cuts the rest without a close
+     * frame.
      */
     public void closeRemote(String reason) {
+        polls.endAll();
         List<SessionCore> ordered = new ArrayList<>(open);
         ordered.sort(Comparator.comparing(SessionCore::delaysShutdown));
         for (SessionCore session : ordered) {
@@ -245,11 +251,14 @@ public final class Sessions implements AutoCloseable {
     public CompletableFuture<Void> drain() {
         draining = true;
         open.forEach(session -> session.expectEnd(true));
-        return new SessionDrain(open, host.platform().timers()).start();
+        return CompletableFuture.allOf(
+                new SessionDrain(open, host.platform().timers()).start(),
+                polls.drain(SessionDrain.LIMIT));
     }
 
     public void resume() {
         draining = false;
+        polls.resume();
         open.forEach(session -> session.expectEnd(false));
     }
 
@@ -257,6 +266,7 @@ public final class Sessions implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        polls.close();
         for (SessionCore session : open) {
             session.stop(CloseCode.GOING_AWAY, "the node is stopping");
         }

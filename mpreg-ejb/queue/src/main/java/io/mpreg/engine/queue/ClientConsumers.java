@@ -23,9 +23,11 @@ import io.mpreg.engine.queue.spi.client.DeliverySink;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.NodeTakes;
+import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.selector.MessageSelector;
 import io.mpreg.engine.traffic.TrafficMeter;
 import java.lang.reflect.Type;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -58,7 +60,7 @@ record ClientConsumers(
                         attachPull(
                                 spec.autoAck(false),
                                 terms.payload(),
-                                hasLongRetries(terms.marked(listener)),
+                                client(hasLongRetries(terms.marked(listener))),
                                 sink(listener)));
     }
 
@@ -93,20 +95,27 @@ record ClientConsumers(
     }
 
     NodeTakes attachPull(
-            ConsumerSpec spec, boolean longRetries, DeliverySink<NodeDelivery> listener) {
+            ConsumerSpec spec,
+            boolean longRetries,
+            long maxBytes,
+            DeliverySink<NodeDelivery> listener) {
         Taker.check(spec);
-        return attachPull(spec, Payload.class, longRetries, listener);
+        return attachPull(
+                spec,
+                Payload.class,
+                new LocalConsumer.Client(
+                                context, completions, maxBytes, Optional.empty(), Seat.NONE)
+                        .retrying(longRetries),
+                listener);
     }
 
     private NodeTakes attachPull(
             ConsumerSpec spec,
             Type type,
-            boolean longRetries,
+            LocalConsumer.Client client,
             DeliverySink<NodeDelivery> listener) {
         return TimedTakes.open(
-                shared.workers,
-                listener,
-                sink -> attach(spec, type, sink, client(longRetries).pulling()));
+                shared.workers, listener, sink -> attach(spec, type, sink, client.pulling()));
     }
 
     private NodeConsumer attach(

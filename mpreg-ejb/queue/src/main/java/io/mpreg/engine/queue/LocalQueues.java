@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
@@ -362,7 +363,29 @@ final class LocalQueues implements NodeQueueClient {
     @Override
     public NodeTakes attachPull(
             ConsumerSpec spec, boolean longRetries, DeliverySink<NodeDelivery> listener) {
-        return consumers.attachPull(spec, longRetries, listener);
+        return consumers.attachPull(spec, longRetries, Long.MAX_VALUE, listener);
+    }
+
+    @Override
+    public NodeTakes attachShared(
+            ConsumerSpec spec,
+            boolean longRetries,
+            long maxBytes,
+            DeliverySink<NodeDelivery> listener) {
+        String queue = spec.queue();
+        permissions.authorizeRead(Action.CONSUME, queue);
+        admit(queue);
+        placement.awaitKnown(queue);
+        if (placement.settings(queue).filter(QueueSettings::singleActive).isPresent()) {
+            throw MpregException.of(
+                    ErrorCode.CONFLICT,
+                    "queue '"
+                            + queue
+                            + "' is singleActive, which needs consumers with a connection; for"
+                            + " workers over HTTP, use a queue with ordering keys or maxInFlight",
+                    Map.of("queue", queue));
+        }
+        return consumers.attachPull(spec, longRetries, maxBytes, listener);
     }
 
     @Override

@@ -26,7 +26,7 @@ import java.util.OptionalLong;
 public final class Users {
     private Users() {}
 
-    static String basic(String user) {
+    public static String basic(String user) {
         return Credentials.basic(user, () -> user + "-secret").header();
     }
 
@@ -46,7 +46,7 @@ public final class Users {
         return MpregClients.connect(RemoteOptions.to(Node.webSocket()).credentials(credentials));
     }
 
-    static Protocol session(String authorization) {
+    public static Protocol session(String authorization) {
         return Protocol.connect("mpreg.v1.json", "", Map.of("Authorization", authorization));
     }
 

@@ -58,6 +58,13 @@ public record Inquiry(LocalNode node, DetachedCaller detached, Fields given) {
         return new Inquiry(node, detached, new Fields(fields, given.source()));
     }
 
+    /** Returns this inquiry with one field set. */
+    public Inquiry with(String name, Object value) {
+        Row fields = new Row();
+        fields.putAll(Row.of(given.fields()));
+        return about(fields.with(name, value));
+    }
+
     /** Checks the permission of the operation that shows the same facts, or has the same effect. */
     public void authorize(Operation<?, ?> operation) {
         OperationTable.ALL.authorize(permissions(), operation.name());

@@ -20,7 +20,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -42,7 +45,8 @@ public final class MemberSteps {
 
     private final LocalNode node;
     private final Questions questions;
-    private final Map<String, Step<?>> byName = new HashMap<>();
+    private final Map<String, Function<Inquiry, CompletableFuture<Fields>>> byName =
+            new HashMap<>();
 
     public MemberSteps(LocalNode node) {
         this.node = node;
@@ -57,19 +61,47 @@ public final class MemberSteps {
      */
     public <A> Step<A> add(String name, FieldType<A> answer, Function<Inquiry, A> handler) {
         Step<A> step = new Step<>(name, answer.in("answer"), handler);
-        if (byName.putIfAbsent(name, step) != null) {
+        declare(name, in -> CompletableFuture.completedFuture(step.answer(in)));
+        return step;
+    }
+
+    /**
+     * Declares a step that does not block.
+     *
+     * @return the function that runs it on a member, which may be this node
+     */
+    public BiFunction<Member, Inquiry, CompletableFuture<Fields>> addLater(
+            String name, Function<Inquiry, CompletableFuture<Fields>> handler) {
+        declare(name, handler);
+        return (member, in) ->
+                member.node().equals(in.nodeId())
+                        ? CompletableFuture.completedFuture(in).thenCompose(handler)
+                        : questions.ask(
+                                member,
+                                WHOLE,
+                                new ForwardedStep(name, in.caller(), Row.of(in.given().fields())));
+    }
+
+    /** Returns the member with an id, which may be this node. */
+    public Optional<Member> member(String id) {
+        return id.equals(node.info().node())
+                ? Optional.of(questions.self())
+                : node.cluster().flatMap(cluster -> cluster.member(id));
+    }
+
+    private void declare(String name, Function<Inquiry, CompletableFuture<Fields>> handler) {
+        if (byName.putIfAbsent(name, handler) != null) {
             throw new IllegalStateException("the step '" + name + "' is declared twice");
         }
-        return step;
     }
 
     /** Answers other members from now on. */
     public void serve(Executor workers) {
-        questions.answer(PART, workers, this::answer);
+        questions.answerLater(PART, workers, (from, asked) -> answer(asked));
     }
 
-    private Fields answer(ForwardedStep asked) {
-        Step<?> step = byName.get(asked.step);
+    private CompletableFuture<Fields> answer(ForwardedStep asked) {
+        Function<Inquiry, CompletableFuture<Fields>> step = byName.get(asked.step);
         if (step == null) {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE,
@@ -79,7 +111,7 @@ public final class MemberSteps {
                             + asked.step
                             + "'; upgrade it");
         }
-        return step.answer(new Inquiry(node, asked.caller, asked.fields));
+        return step.apply(new Inquiry(node, asked.caller, asked.fields));
     }
 
     /** A function of a request that can run on any member. On this node it is simply called. */
@@ -100,8 +132,7 @@ public final class MemberSteps {
                 return handler.apply(in);
             }
             Member other =
-                    node.cluster()
-                            .flatMap(cluster -> cluster.member(member))
+                    member(member)
                             .orElseThrow(() -> MpregRequestException.notFound("node", member));
             return answer.read(in.await(questions.ask(other, WHOLE, forwarded(in))));
         }

@@ -9,6 +9,7 @@ import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.admin.spi.EffectiveSetting;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Scheduler;
 import io.mpreg.wire.federation.FederationForms.BreakerAction;
 import io.mpreg.wire.transaction.BranchForms;
 import io.mpreg.wire.transaction.TransactionForms;
@@ -31,14 +32,17 @@ public final class Routes {
             LocalNode node,
             MetricHistory history,
             Platform platform,
+            Scheduler workers,
             Path data,
             List<EffectiveSetting> configuration,
             Row document,
+            Row messagingDocument,
             BackupResource backups,
             Runnable onRefusal) {
         MemberSteps steps = new MemberSteps(node);
         table = new RouteTable(steps);
         table.add("GET /openapi.json", in -> document);
+        table.add("GET /messaging/openapi.json", in -> messagingDocument);
 
         NodeResource nodes =
                 new NodeResource(steps, history, platform.clock(), data, configuration);
@@ -79,6 +83,9 @@ public final class Routes {
         table.add("POST /queues/{queue}/unbind", QueueResource::unbind);
         table.add("GET /queues/{queue}/consumers", consumers::list);
         addAtQueue("DELETE /queues/{queue}/consumers/{consumer}", ConsumerResource::disconnect);
+
+        PollResource.addTo(table, platform, workers);
+        ReceiptResource.addTo(table, steps);
 
         HoldResource holds = new HoldResource(steps);
         table.add("GET /queues/{queue}/holds", holds::list);
@@ -150,6 +157,7 @@ public final class Routes {
 
         CallResource calls = new CallResource(steps, history);
         table.add("GET /functions", calls::functions);
+        table.add("POST /functions/{function}/call", FunctionResource::call);
         table.addList("GET /calls", CallResource.CALLS, CallResource::ownCalls);
         table.add("GET /calls/{id}", calls::graph);
         table.add("DELETE /calls/{id}", CallResource::cancel);

@@ -30,7 +30,7 @@ final class TopicResource {
     }
 
     static Row publish(Inquiry in) {
-        return Row.of(in.perform("publish", in.detached()::publish));
+        return Row.of(IdempotencyKey.ofPublication(in).perform("publish", in.detached()::publish));
     }
 
     static Stream<Row> subscriptions(Inquiry in) {

@@ -111,7 +111,7 @@ final class WorkflowResource {
     }
 
     static Row submit(Inquiry in) {
-        Row request = fields(in);
+        Row request = fields(IdempotencyKey.as("requestId", in));
         // The reader of a call takes the commands as text, as they come in a frame.
         request.computeIfPresent("commands", (name, tree) -> new RawJson(Json.write(tree)));
         return in.about(request)
@@ -125,7 +125,8 @@ final class WorkflowResource {
     }
 
     static Row signal(Inquiry in) {
-        return byId(in).reply(
+        return byId(IdempotencyKey.as("signalId", in))
+                .reply(
                         WorkflowForms.SIGNAL,
                         one ->
                                 one.signalId().isPresent()
@@ -198,7 +199,7 @@ final class WorkflowResource {
     }
 
     private static Inquiry byId(Inquiry in) {
-        return in.about(fields(in).with("requestId", in.text(ID)));
+        return in.with("requestId", in.text(ID));
     }
 
     private static Row fields(Inquiry in) {

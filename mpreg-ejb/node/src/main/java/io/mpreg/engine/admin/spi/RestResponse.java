@@ -14,9 +14,20 @@ import java.util.Optional;
  * An HTTP response. A {@code Location} among the headers is a path below {@code /api/v1}.
  *
  * @param stream takes the place of the body's bytes
+ * @param pending takes the place of all other components
  */
 public record RestResponse(
-        int status, Map<String, String> headers, Payload body, Optional<StreamedBody> stream) {
+        int status,
+        Map<String, String> headers,
+        Payload body,
+        Optional<StreamedBody> stream,
+        Optional<PendingResponse> pending) {
+    /** Creates a response that is ready. */
+    public RestResponse(
+            int status, Map<String, String> headers, Payload body, Optional<StreamedBody> stream) {
+        this(status, headers, body, stream, Optional.empty());
+    }
+
     /** Creates a response whose body is complete. */
     public RestResponse(int status, Map<String, String> headers, Payload body) {
         this(status, headers, body, Optional.empty());
@@ -24,6 +35,12 @@ public record RestResponse(
 
     /** The detail of an error that overrides the HTTP status of its code. */
     public static final String STATUS_DETAIL = "status";
+
+    /** Creates a response that comes later. */
+    public static RestResponse later(PendingResponse pending) {
+        return new RestResponse(
+                202, Map.of(), Payload.NULL, Optional.empty(), Optional.of(pending));
+    }
 
     /** Creates an {@code application/problem+json} response (RFC 9457). */
     public static RestResponse problem(MpregException error) {

@@ -223,6 +223,11 @@ public final class LocalDelivery extends DeliveryState implements NodeDelivery {
     }
 
     @Override
+    public Duration ackTimeout() {
+        return consumer.live.settings().ackTimeout();
+    }
+
+    @Override
     public boolean redelivered() {
         return redelivered;
     }

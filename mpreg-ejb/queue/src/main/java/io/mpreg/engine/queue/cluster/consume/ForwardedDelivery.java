@@ -288,6 +288,11 @@ final class ForwardedDelivery implements NodeDelivery, DistantConsumer.Delivered
     }
 
     @Override
+    public Duration ackTimeout() {
+        return Duration.ofMillis(timeout);
+    }
+
+    @Override
     public boolean redelivered() {
         return redelivered;
     }

@@ -4,6 +4,7 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.concurrent.Futures;
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,9 @@ public interface NodeDelivery extends Delivery<Object> {
 
     /** Returns whether the delivery was settled or has timed out, as far as this node knows. */
     boolean isSettled();
+
+    /** Returns the time that its queue allows for a settlement, without any extension. */
+    Duration ackTimeout();
 
     /** Rejects the delivery, with or without an exception. */
     CompletionStage<Boolean> reject(Refusal refusal, Optional<ExceptionText> exception);

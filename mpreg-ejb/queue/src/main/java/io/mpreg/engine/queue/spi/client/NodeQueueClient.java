@@ -44,6 +44,18 @@ public interface NodeQueueClient extends QueueClient {
             ConsumerSpec spec, boolean longRetries, DeliverySink<NodeDelivery> listener);
 
     /**
+     * Starts a pull consumer that any number of workers share. A queue with a single active
+     * consumer refuses it.
+     *
+     * @param maxBytes the payloads after which a take ends, if the queue is on this node
+     */
+    NodeTakes attachShared(
+            ConsumerSpec spec,
+            boolean longRetries,
+            long maxBytes,
+            DeliverySink<NodeDelivery> listener);
+
+    /**
      * Lists a page of waiting messages.
      *
      * @param sink returns false if the message does not fit; it must accept the first one
