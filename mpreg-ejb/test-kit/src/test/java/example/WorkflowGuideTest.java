@@ -15,8 +15,10 @@ import io.mpreg.api.workflow.Input;
 import io.mpreg.api.workflow.Retry;
 import io.mpreg.api.workflow.Signal;
 import io.mpreg.api.workflow.Step;
+import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.test.MpregTest;
 import io.mpreg.test.TestNode;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.Test;
         beans = {
             WorkflowGuideTest.Shipping.class,
             WorkflowGuideTest.Depot.class,
+            WorkflowGuideTest.Office.class,
             WorkflowGuideTest.Carrier.class
         },
         config = "mpreg.client.compatibility=0.5")
@@ -92,12 +95,21 @@ public class WorkflowGuideTest {
     }
 
     @Singleton
-    static class Shipping {
+    static class Office {
+        @Inject Carrier carrier;
+
+        void report(WorkflowState state, List<String> stepsDone) {
+            carrier.calls.add(state + " " + stepsDone);
+        }
+    }
+
+    @ApplicationScoped
+    public static class Shipping {
         static final Signal<Payment> PAID = Signal.of("paid", Payment.class);
 
         @Inject MpregClient mpreg;
         @Inject @MpregService Vans vans;
-        @Inject Carrier carrier;
+        @Inject Office office;
 
         public void start(Order order) {
             Flow flow = mpreg.workflows().define("shipping", order.id());
@@ -116,18 +128,19 @@ public class WorkflowGuideTest {
 
         @MpregConsumer(queue = "orders.done")
         public void done(RpcResult result) {
-            carrier.calls.add(result.state() + " " + result.stepsDone());
+            office.report(result.state(), result.stepsDone());
         }
     }
 
     @Inject Shipping shipping;
+    @Inject Carrier carrier;
 
     private List<String> shipTo(String town, TestNode node) {
         Order order = new Order("17", town);
         shipping.start(order);
         shipping.paid(order, new Payment("p1"));
         node.advance(Duration.ofSeconds(5));
-        return shipping.carrier.calls;
+        return carrier.calls;
     }
 
     @Test
@@ -144,7 +157,9 @@ public class WorkflowGuideTest {
 
     @Test
     void eachLineOfThePagesCodeIsHere() throws IOException {
-        String source = Files.readString(Path.of("src/test/java/example/WorkflowGuideTest.java"));
+        String source =
+                Files.readString(Path.of("src/test/java/example/WorkflowGuideTest.java"))
+                        .replace("static class", "class");
         String page = Files.readString(Path.of("../../docs/how-to/workflows.md"));
         assertThat(
                         Pattern.compile("(?s)```java(.*?)```")

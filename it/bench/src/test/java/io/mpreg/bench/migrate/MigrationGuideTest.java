@@ -19,7 +19,7 @@ class MigrationGuideTest {
     @Test
     void everyListingIsCompiled() throws IOException {
         List<MatchResult> listings =
-                Pattern.compile("(?s)```java\n(.*?class (\\w+).*?)```")
+                Pattern.compile("(?s)```java\n(?:import \\S+\n+)*(.*?class (\\w+).*?)```")
                         .matcher(Files.readString(Path.of("../../docs/how-to/migrate.md")))
                         .results()
                         .toList();

@@ -1,7 +1,8 @@
 package io.mpreg.bench.migrate;
 
-import io.mpreg.api.MpregClient;
+import io.mpreg.api.Sender;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.topic.MpregTopic;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
@@ -9,10 +10,13 @@ import jakarta.inject.Inject;
 @ApplicationScoped
 public class MpregBilling {
     @Inject Invoices invoices;
-    @Inject MpregClient mpreg;
+
+    @Inject
+    @MpregTopic("billed")
+    Sender<String> billed;
 
     @MpregConsumer(queue = "orders")
     public void bill(String order) {
-        mpreg.topics().publish("billed", invoices.write(order));
+        billed.send(invoices.write(order));
     }
 }
