@@ -140,7 +140,7 @@ export const ref: Readonly<{
  * @property {string} [password]
  * @property {string | (() => string | Promise<string>)} [token] a bearer token in place of these, or a function that gives the current one
  * @property {() => Promise<string>} [ticket] gets a ticket for each connection, where the node is secured: {@link ticket}
- * @property {typeof WebSocket} [WebSocket] the WebSocket to use, where there is no global one
+ * @property {new (url: string, protocols: string[]) => object} [WebSocket] the WebSocket to use, where there is no global one
  * @property {(text: string) => any} [parse] reads a frame; `JSON.parse` unless set, which rounds numbers of more than 15 digits
  */
 /**
@@ -1262,7 +1262,7 @@ export type Options = {
     /**
      * the WebSocket to use, where there is no global one
      */
-    WebSocket?: typeof WebSocket;
+    WebSocket?: new (url: string, protocols: string[]) => object;
     /**
      * reads a frame; `JSON.parse` unless set, which rounds numbers of more than 15 digits
      */

@@ -217,7 +217,7 @@ export function inOrder(...commands) {
  * @property {string} [password]
  * @property {string | (() => string | Promise<string>)} [token] a bearer token in place of these, or a function that gives the current one
  * @property {() => Promise<string>} [ticket] gets a ticket for each connection, where the node is secured: {@link ticket}
- * @property {typeof WebSocket} [WebSocket] the WebSocket to use, where there is no global one
+ * @property {new (url: string, protocols: string[]) => object} [WebSocket] the WebSocket to use, where there is no global one
  * @property {(text: string) => any} [parse] reads a frame; `JSON.parse` unless set, which rounds numbers of more than 15 digits
  */
 
@@ -2202,8 +2202,10 @@ export class Mpreg {
         }
       })
       .catch((failure) => {
-        this.#lastFailure = `no ticket: ${failure.message}`;
-        console.warn(`MPREG: no ticket for ${this.#url}: ${failure.message}`);
+        // Node.js says "fetch failed", and has the reason in the cause.
+        const reason = failure.cause?.message ? `${failure.message}: ${failure.cause.message}` : failure.message;
+        this.#lastFailure = `no ticket: ${reason}`;
+        console.warn(`MPREG: no ticket for ${this.#url}: ${reason}`);
         if (isRefusal(failure)) {
           this.#denied(failure);
         } else {

@@ -661,6 +661,8 @@ test("says why there is no connection", async () => {
   await assert.rejects(it.connect({ patienceMs: 20 }), { message: /within 20 ms: it cannot be reached/ });
   const ticket = () => Promise.reject(new Error("not logged in"));
   await assert.rejects(it.connect({ patienceMs: 20, ticket }), { message: /no ticket: not logged in/ });
+  const untrusted = () => Promise.reject(new TypeError("fetch failed", { cause: new Error("self-signed certificate") }));
+  await assert.rejects(it.connect({ patienceMs: 20, ticket: untrusted }), { message: /fetch failed: self-signed certificate/ });
 });
 
 test("reports the end of a consumer whose queue was deleted, and releases deliveries after a close", async () => {

@@ -1,5 +1,6 @@
 package io.mpreg.web.rest;
 
+import io.mpreg.concurrent.Futures;
 import io.mpreg.ejb.admin.AdminPort;
 import io.mpreg.engine.admin.spi.RestRequest;
 import io.mpreg.engine.admin.spi.RestResponse;
@@ -17,14 +18,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Passes {@code /api/v1/*} and {@code /metrics} to the node. */
 public class RestServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
-    private static final int STOP_SECONDS = 2;
+    private static final long STOP_MS = 2000;
 
     private final transient Set<AsyncChannel> suspended = ConcurrentHashMap.newKeySet();
 
@@ -48,13 +48,12 @@ public class RestServlet extends HttpServlet {
     public void destroy() {
         suspended.forEach(AsyncChannel::abandon);
         try {
-            CompletableFuture.allOf(
+            Futures.getUninterruptibly(
+                    CompletableFuture.allOf(
                             suspended.stream()
                                     .map(AsyncChannel::ended)
-                                    .toArray(CompletableFuture<?>[]::new))
-                    .get(STOP_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+                                    .toArray(CompletableFuture<?>[]::new)),
+                    STOP_MS);
         } catch (ExecutionException | TimeoutException e) {
             log(suspended.size() + " waiting requests end without an answer");
         }

@@ -219,7 +219,7 @@ class PollTest extends WorkerSteps {
             quoteCharacter = '"',
             textBlock =
                     """
-                    'max':0            | 400 | max
+                    'max':0            | 400 | 1 to 1024
                     'max':1000000      | 400 | max
                     'max':'ten'        | 400 | max
                     'waitMs':-1        | 400 | waitMs

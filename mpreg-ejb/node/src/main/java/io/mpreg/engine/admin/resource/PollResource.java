@@ -55,8 +55,8 @@ final class PollResource {
     }
 
     private static PollSpec spec(Fields request) {
-        int max = request.integer("max", 1, 1);
-        if (max > PullConsumer.MAX_TAKE) {
+        long max = request.has("max") ? request.whole("max") : 1;
+        if (max < 1 || max > PullConsumer.MAX_TAKE) {
             throw request.invalid(
                     "max", "it must be from 1 to " + PullConsumer.MAX_TAKE + ", is " + max);
         }
@@ -69,7 +69,7 @@ final class PollResource {
         return new PollSpec(
                 ConsumerForms.PULL.request().read(request),
                 request.flag(ConsumerForms.LONG_RETRIES, true),
-                max,
+                (int) max,
                 wait,
                 request.timeout("ackTimeoutMs"));
     }
