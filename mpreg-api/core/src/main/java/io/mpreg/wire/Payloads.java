@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.JsonWriter;
 import io.mpreg.wire.json.RawJson;
 import java.util.Arrays;
 import java.util.Base64;
@@ -36,6 +37,20 @@ public final class Payloads {
         form.put(BYTES, Base64.getEncoder().encodeToString(payload.bytes()));
         form.put(CONTENT_TYPE, payload.contentType());
         return form;
+    }
+
+    /**
+     * Works like {@link #toFrame}, for a frame that is only written. It spares a scan of the
+     * Base64.
+     */
+    public static RawJson toRawFrame(Payload payload) {
+        if (payload.isJson()) {
+            return new RawJson(payload.bytes());
+        }
+        byte[] text = Base64.getEncoder().encode(payload.bytes());
+        JsonWriter form = new JsonWriter(text.length + 64).begin();
+        form.field(BYTES, new RawJson(new byte[] {'"'})).raw(text).raw('"');
+        return new RawJson(form.field(CONTENT_TYPE, payload.contentType()).end().toBytes());
     }
 
     /** Returns the payload that a parsed or raw value of a frame represents. */

@@ -58,7 +58,7 @@ final class HeldDelivery {
         fields.put("receipt", receipt.text(delivery.queue()));
         fields.put("messageId", delivery.messageId().toString());
         delivery.topic().ifPresent(topic -> fields.put("topic", topic));
-        fields.put("payload", Payloads.toFrame(readable(delivery.payload())));
+        fields.put("payload", Payloads.toRawFrame(readable(delivery.payload())));
         fields.put("headers", delivery.headers().values());
         fields.put("attempt", delivery.attempt());
         fields.put("redelivered", delivery.redelivered());

@@ -7,8 +7,6 @@ import io.mpreg.api.Ulid;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
@@ -19,8 +17,7 @@ import java.util.zip.CRC32C;
  * @param node the node that has answered the poll
  */
 public record DeliveryReceipt(String node, Ulid id) {
-    private static final Pattern TEXT =
-            Pattern.compile("(\\w{26})\\.[0-9a-f]{1,8}\\.([\\w-]{1,1024})");
+    private static final int MAX_NODE = 1024;
 
     /** The HTTP status of a receipt whose delivery is over. */
     private static final int GONE = 410;
@@ -41,20 +38,25 @@ public record DeliveryReceipt(String node, Ulid id) {
     /** Reads a text, or refuses one that no node has written for this queue. */
     public static DeliveryReceipt parse(String queue, String given) {
         String text = given.strip();
-        Matcher parts = TEXT.matcher(text);
-        // No Base64 leaves one character over.
-        if (parts.matches() && Ulid.isValid(parts.group(1)) && parts.group(2).length() % 4 != 1) {
-            DeliveryReceipt receipt =
-                    new DeliveryReceipt(
-                            new String(
-                                    Base64.getUrlDecoder().decode(parts.group(2)),
-                                    StandardCharsets.UTF_8),
-                            Ulid.parse(parts.group(1)));
-            if (receipt.text(queue).equals(text)) {
-                return receipt;
+        String[] parts = text.split("\\.", 4);
+        if (parts.length == 3 && Ulid.isValid(parts[0]) && parts[2].length() <= MAX_NODE) {
+            try {
+                byte[] node = Base64.getUrlDecoder().decode(parts[2]);
+                DeliveryReceipt receipt =
+                        new DeliveryReceipt(
+                                new String(node, StandardCharsets.UTF_8), Ulid.parse(parts[0]));
+                if (receipt.text(queue).equals(text)) {
+                    return receipt;
+                }
+            } catch (IllegalArgumentException notBase64) {
+                throw altered();
             }
         }
-        throw MpregRequestException.field(
+        throw altered();
+    }
+
+    private static MpregException altered() {
+        return MpregRequestException.field(
                 "receipt", "it was altered, or is from another queue; pass it as it came");
     }
 
