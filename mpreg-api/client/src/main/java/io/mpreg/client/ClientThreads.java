@@ -24,6 +24,16 @@ public interface ClientThreads extends AutoCloseable {
     Runnable after(Duration delay, Runnable action);
 
     /**
+     * Works like {@link #after}, for the next round of work that only looks for changes. On virtual
+     * time it may come later while nothing else happens.
+     *
+     * @since 0.5
+     */
+    default Runnable upkeep(Duration delay, Runnable action) {
+        return after(delay, action);
+    }
+
+    /**
      * Runs a connection's I/O loop on a thread of its own.
      *
      * @return false if no such thread is available; the work does not run then

@@ -4,6 +4,7 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.monitor.ApplicationMonitor;
 import io.mpreg.api.monitor.MonitorReading;
+import io.mpreg.wire.monitor.ApplicationSetup;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.OutboxState;
 import io.mpreg.wire.monitor.ReceiverReport;
@@ -48,6 +49,15 @@ public final class MonitorLoop {
 
         /** Returns the receivers as the last reading found them. */
         default Optional<List<ReceiverReport>> receivers() {
+            return Optional.empty();
+        }
+
+        /**
+         * Returns the application's settings, beside its receivers.
+         *
+         * @since 0.5
+         */
+        default Optional<ApplicationSetup> setup() {
             return Optional.empty();
         }
 
@@ -116,7 +126,7 @@ public final class MonitorLoop {
 
     private void tickAfter(Duration delay) {
         try {
-            timer = threads.after(delay, this::tick);
+            timer = threads.upkeep(delay, this::tick);
         } catch (RejectedExecutionException e) {
             LOG.log(Level.DEBUG, "the application is stopping", e);
         }
@@ -189,7 +199,8 @@ public final class MonitorLoop {
                                         name,
                                         latest,
                                         source.outbox(),
-                                        source.receivers()))
+                                        source.receivers(),
+                                        source.setup()))
                         .ifPresent(source::retry);
                 lastRefusal = "";
             }

@@ -4,6 +4,7 @@ import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.monitor.MonitorReading;
+import io.mpreg.wire.monitor.ApplicationSetup;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.ReceiverReport;
 import java.time.Duration;
@@ -43,6 +44,7 @@ public final class Receivers implements AutoCloseable {
 
     private final Set<String> durable = ConcurrentHashMap.newKeySet();
     private volatile @Nullable ClientThreads clock;
+    private volatile @Nullable ApplicationSetup setup;
     private volatile long silentUntil = Long.MIN_VALUE;
 
     // Guarded by this.
@@ -81,6 +83,16 @@ public final class Receivers implements AutoCloseable {
      */
     public Set<String> durable() {
         return Set.copyOf(durable);
+    }
+
+    /**
+     * Adds the application's settings to the reports, which then also go out without a receiver.
+     *
+     * @since 0.5
+     */
+    public synchronized void describe(ApplicationSetup settings) {
+        setup = settings;
+        reportIfDue();
     }
 
     /** Measures the times of the receivers from now on, also if they are never reported. */
@@ -126,7 +138,7 @@ public final class Receivers implements AutoCloseable {
     }
 
     private void reportIfDue() {
-        if (loop != null && !reporting && !all.isEmpty()) {
+        if (loop != null && !reporting && (setup != null || !all.isEmpty())) {
             reporting = true;
             loop.start();
         }
@@ -178,6 +190,11 @@ public final class Receivers implements AutoCloseable {
         @Override
         public Optional<List<ReceiverReport>> receivers() {
             return Optional.of(latest);
+        }
+
+        @Override
+        public Optional<ApplicationSetup> setup() {
+            return Optional.ofNullable(setup);
         }
     }
 }

@@ -8,6 +8,7 @@ import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.monitor.MonitorReading;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.monitor.ApplicationReports;
+import io.mpreg.wire.monitor.ApplicationSetup;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.OutboxState;
 import io.mpreg.wire.monitor.ReceiverReport;
@@ -72,7 +73,8 @@ class RestApplicationsTest extends RestFixture {
                 "mpreg.receivers",
                 Optional.of(MonitorReading.healthy()),
                 Optional.empty(),
-                Optional.of(List.of(all)));
+                Optional.of(List.of(all)),
+                Optional.empty());
     }
 
     private static ReceiverReport labels(ReceiverReport.State state, String reason, long ms) {
@@ -105,6 +107,31 @@ class RestApplicationsTest extends RestFixture {
 
         pass(30_000);
         assertThat(get("/receivers").rows("items")).isEmpty();
+    }
+
+    @Test
+    void theSettingsOfAnApplicationAreListedWhileItReports() {
+        start("a", "b");
+        report("a", CLIENT, receivers("of an older release"));
+        report(
+                "b",
+                CLIENT,
+                new MonitorReport(
+                        "shop",
+                        "1",
+                        "mpreg.receivers",
+                        Optional.of(MonitorReading.healthy()),
+                        Optional.empty(),
+                        Optional.of(List.of()),
+                        Optional.of(new ApplicationSetup("0.4", true, false))));
+
+        assertThat(only("/applications"))
+                .containsEntry("node", "b")
+                .containsEntry("edition", "0.4")
+                .containsEntry("outbox", true)
+                .containsEntry("dev", false);
+        pass(31_000);
+        assertThat(get("/applications").rows("items")).isEmpty();
     }
 
     @Test

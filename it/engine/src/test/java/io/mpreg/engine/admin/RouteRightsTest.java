@@ -36,6 +36,7 @@ class RouteRightsTest extends RestFixture {
     /** The least role, the right, and a request. The queues are on another node. */
     private static final String ROUTES =
             """
+            viewer | monitor on monitor.alerts | GET /applications
             viewer | monitor on monitor.alerts | GET /monitors
             viewer | monitor on monitor.alerts | GET /outboxes
             viewer | monitor on monitor.alerts | GET /receivers

@@ -467,6 +467,7 @@ public class MpregExtension implements Extension {
             monitors.start(manager, node, gate);
             serving = true;
             if (node.host().listsReceivers()) {
+                node.receivers().describe(node.application().settings().setup());
                 node.receivers()
                         .start(
                                 node.application().name(),

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param reading empty to withdraw the monitor
  * @param outbox present for the monitor of an outbox
  * @param receivers present for the list of an application's receivers
+ * @param setup present beside the receivers of an application that has beans
  */
 public record MonitorReport(
         String application,
@@ -20,7 +21,8 @@ public record MonitorReport(
         String monitor,
         Optional<MonitorReading> reading,
         Optional<OutboxState> outbox,
-        Optional<List<ReceiverReport>> receivers) {
+        Optional<List<ReceiverReport>> receivers,
+        Optional<ApplicationSetup> setup) {
 
     /** The most receivers of a report. */
     public static final int MAX_RECEIVERS = 1000;
@@ -63,7 +65,7 @@ public record MonitorReport(
             String monitor,
             Optional<MonitorReading> reading,
             Optional<OutboxState> outbox) {
-        this(application, instance, monitor, reading, outbox, Optional.empty());
+        this(application, instance, monitor, reading, outbox, Optional.empty(), Optional.empty());
     }
 
     private static void checkName(String field, String name) {

@@ -7,6 +7,7 @@ import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Table;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -138,9 +139,31 @@ public final class MonitorCommands extends BaseCommand {
                 description = "Also lists the receivers of all applications, below the verdict.")
         boolean receivers;
 
+        @Option(
+                names = "--production",
+                description =
+                        "Checks instead what the cluster and its applications lack for production, each with its remedy.")
+        boolean production;
+
+        @Option(
+                names = "--accept",
+                split = "\\s*,\\s*",
+                splitSynopsisLabel = ",",
+                paramLabel = "NEED",
+                description =
+                        "With --production, what you do without on purpose: login, tls, copies, vote, outbox, edition or dev.")
+        List<ProductionCheck.Need> accepted = new ArrayList<>();
+
         @Override
         public Integer call() {
             try {
+                if (production ? stopping != null || receivers : !accepted.isEmpty()) {
+                    throw CommandFailure.wrongUse(
+                            "--accept needs --production, which goes with neither --safe-to-stop nor --receivers");
+                }
+                if (production) {
+                    return checkProduction(accepted);
+                }
                 if (stopping != null) {
                     Row answer =
                             rest().get(
@@ -188,6 +211,30 @@ public final class MonitorCommands extends BaseCommand {
         }
     }
 
+    private int checkProduction(List<ProductionCheck.Need> accepted) {
+        ProductionCheck check = new ProductionCheck(rest());
+        List<ProductionCheck.Finding> lacking =
+                check.findings().stream().filter(one -> !accepted.contains(one.need())).toList();
+        CheckState state = lacking.isEmpty() ? CheckState.OK : CheckState.WARNING;
+        String message =
+                (lacking.isEmpty() ? "ready" : "not ready")
+                        + " for production ("
+                        + check.scope()
+                        + ")";
+        List<String> lines = new ArrayList<>(List.of(statusLine(state, message)));
+        lacking.forEach(one -> lines.add(one.line()));
+        terminal.result(
+                Row.of(
+                        "state",
+                        state,
+                        "message",
+                        message,
+                        "findings",
+                        lacking.stream().map(one -> one.row().fields()).toList()),
+                lines);
+        return state.ordinal();
+    }
+
     static String reasons(Row health, List<Row> alerts) {
         String known = health.text("reasons");
         List<String> all =
@@ -211,8 +258,11 @@ public final class MonitorCommands extends BaseCommand {
 
     private int verdict(CheckState state, String message, String figures) {
         terminal.result(
-                Row.of("state", state, "message", message),
-                "MPREG " + state + " - " + message.replace('|', '/') + figures);
+                Row.of("state", state, "message", message), statusLine(state, message) + figures);
         return state.ordinal();
+    }
+
+    private static String statusLine(CheckState state, String message) {
+        return "MPREG " + state + " - " + message.replace('|', '/');
     }
 }

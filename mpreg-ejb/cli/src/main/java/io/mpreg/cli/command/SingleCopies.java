@@ -4,6 +4,7 @@ import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.cli.connection.RestClient;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Row;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,31 +35,43 @@ final class SingleCopies {
     }
 
     static Optional<String> note(List<Row> queues, List<Row> groups) {
-        Set<String> replicated =
-                groups.stream()
-                        .flatMap(group -> group.texts("queues").stream())
-                        .collect(Collectors.toSet());
-        List<String> single =
-                queues.stream()
-                        .filter(SingleCopies::counts)
-                        .map(queue -> queue.text("queue"))
-                        .filter(name -> !replicated.contains(name))
-                        .distinct()
-                        .toList();
+        List<String> single = names(queues, groups);
         return single.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         "One copy only: "
-                                + single.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
-                                + (single.size() > MAX_NAMED ? " and more" : "")
+                                + some(single)
                                 + ". With mpreg.queue.replicas=auto, the default with a witness, durable queues get replicas in the background.");
+    }
+
+    /** Returns the queues that no replica group has. */
+    static List<String> names(List<Row> queues, List<Row> groups) {
+        Set<String> replicated =
+                groups.stream()
+                        .flatMap(group -> group.texts("queues").stream())
+                        .collect(Collectors.toSet());
+        return queues.stream()
+                .filter(SingleCopies::counts)
+                .map(queue -> queue.text("queue"))
+                .filter(name -> !replicated.contains(name))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the first of some names, for a sentence. */
+    static String some(Collection<String> names) {
+        return names.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
+                + (names.size() > MAX_NAMED ? " and more" : "");
+    }
+
+    static boolean isOfAnApplication(String queue) {
+        return !queue.startsWith("mpreg.") || queue.startsWith("mpreg.durable.");
     }
 
     /* Each node has some queues for itself, which matter only while they hold something. */
     private static boolean counts(Row queue) {
         String name = queue.text("queue");
-        return !name.startsWith("mpreg.")
-                || name.startsWith("mpreg.durable.")
+        return isOfAnApplication(name)
                 || (!TemporaryQueue.isTemporary(name)
                         && Stream.of("ready", "unacknowledged", "delayed")
                                 .anyMatch(count -> !queue.text(count).equals("0")));

@@ -85,6 +85,11 @@ public final class RestClient {
         return path + parameters;
     }
 
+    /** Returns whether the requests are encrypted. */
+    public boolean usesTls() {
+        return root.startsWith("https:");
+    }
+
     public Row get(String path) {
         return get(path, Row.of());
     }

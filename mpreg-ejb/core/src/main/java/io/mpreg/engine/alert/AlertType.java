@@ -11,7 +11,7 @@ public enum AlertType {
             1,
             5,
             "The 95th percentile of the latency of {subject} is {value}"),
-    /** The share of a system's operations that fail. */
+    /** The share of a system's operations that fail, once 20 have within a minute. */
     ERROR_RATE("system", Unit.SHARE, 0.05, 0.15, "{value} of the operations of {subject} fail"),
     /**
      * The age of a queue's oldest ready message. A persistent name counts only while it is at least
@@ -128,6 +128,16 @@ public enum AlertType {
             "The registry of cluster '{subject}' has had no leader for {value}"),
     /** The time that the node has not been up to date with the registry. */
     NOT_CURRENT("node", Unit.SECONDS, 10, 60, "Node '{subject}' has not been current for {value}"),
+    /**
+     * The time that a node without a registry has waited for the other nodes, as at the first
+     * start.
+     */
+    JOINING(
+            "node",
+            Unit.SECONDS,
+            10,
+            900,
+            "Node '{subject}' has waited {value} to join its cluster"),
     /** The time that another node has had this node's id. */
     ID_TAKEN(
             "node",

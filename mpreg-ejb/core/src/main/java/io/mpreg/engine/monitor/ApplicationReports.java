@@ -140,6 +140,15 @@ public final class ApplicationReports {
         return all;
     }
 
+    /** Returns the latest report of each running application that has told its settings. */
+    public synchronized List<MonitorReport> setups() {
+        expire();
+        return receivers.values().stream()
+                .map(Kept::report)
+                .filter(report -> report.setup().isPresent())
+                .toList();
+    }
+
     /**
      * Returns one entry for each receiver: of several instances the one that is longest in trouble.
      */

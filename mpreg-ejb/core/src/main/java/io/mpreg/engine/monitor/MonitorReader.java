@@ -118,6 +118,10 @@ public final class MonitorReader implements MonitorClient {
                 if (HealthCalculator.isJudgedByLatency(system)) {
                     readings.add(AlertType.LATENCY, system.label(), reading.p95() / 1e9);
                 }
+            }
+            // On a quiet node, the tries of one bad message are a large share.
+            if (Math.round(reading.recent() * reading.errorRate())
+                    >= HealthCalculator.MIN_OPERATIONS) {
                 readings.add(AlertType.ERROR_RATE, system.label(), reading.errorRate());
             }
         }

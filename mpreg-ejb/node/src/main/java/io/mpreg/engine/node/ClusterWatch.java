@@ -100,14 +100,15 @@ final class ClusterWatch {
                 alerts,
                 AlertType.REGISTRY_LEADER_MISSING,
                 systems.info().cluster(),
-                () -> status(systems).leader().isEmpty(),
+                () -> !isJoining() && status(systems).leader().isEmpty(),
                 () -> "start its voters; if most are gone for good, run 'mpreg cluster recover'");
         watch(
                 alerts,
                 AlertType.NOT_CURRENT,
                 self,
-                () -> !status(systems).current(),
+                () -> !isJoining() && !status(systems).current(),
                 () -> status(systems).obstacle());
+        watch(alerts, AlertType.JOINING, self, this::isJoining, () -> status(systems).obstacle());
         watch(
                 alerts,
                 AlertType.ID_TAKEN,
@@ -120,6 +121,11 @@ final class ClusterWatch {
                 self,
                 () -> status(systems).provisional() > 0,
                 () -> "start the missing nodes, and keep this node's folder until then");
+    }
+
+    private boolean isJoining() {
+        RegistryStatus status = status(systems);
+        return status.id().isEmpty() && !status.current();
     }
 
     private static void watch(

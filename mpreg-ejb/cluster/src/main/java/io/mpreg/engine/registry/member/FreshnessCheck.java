@@ -363,7 +363,7 @@ public final class FreshnessCheck implements Standing {
         return "it has no registry yet, and waits for "
                 + (found.missing().isEmpty() ? "the other members" : found.missing())
                 + (found.olderRelease() ? ". Upgrade all nodes" : ". Start the other nodes")
-                + "; 'mpreg cluster recover' founds a registry without them, and with "
+                + ". Only if they will never start, 'mpreg cluster recover' founds a registry without them, and with "
                 + KEY
                 + "=serve a node goes on without one";
     }

@@ -14,6 +14,7 @@ import io.mpreg.engine.monitor.ApplicationReports;
 import io.mpreg.engine.monitor.ApplicationReports.Current;
 import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Form;
+import io.mpreg.wire.monitor.ApplicationSetup;
 import io.mpreg.wire.monitor.MonitorForms;
 import io.mpreg.wire.monitor.OutboxState;
 import java.util.List;
@@ -50,6 +51,10 @@ final class ApplicationResource {
                 Paging.by("application", "application", "receiver", "node", "instance")
                         .searching("receiver", "kind", "state", "reason"),
                 ApplicationResource::ownReceivers);
+        table.addList(
+                "GET /applications",
+                Paging.by("application", "application", "node", "instance").searching("edition"),
+                ApplicationResource::ownApplications);
         table.add("GET /outboxes", resource::list);
         table.add("POST /outboxes/{outbox}/retry", resource::retry);
     }
@@ -86,6 +91,22 @@ final class ApplicationResource {
                                         .with("state", one.receiver().state())
                                         .with("reason", one.receiver().reason())
                                         .with("troubleMs", one.receiver().troubleMs()));
+    }
+
+    private static Stream<Row> ownApplications(Inquiry in) {
+        in.authorize(MonitorForms.ALERTS);
+        return in.node().monitor().applications().setups().stream()
+                .map(
+                        one -> {
+                            ApplicationSetup setup = one.setup().orElseThrow();
+                            return new Row()
+                                    .with("application", one.application())
+                                    .with("node", in.nodeId())
+                                    .with("instance", one.instance())
+                                    .with("edition", setup.edition())
+                                    .with("outbox", setup.outbox())
+                                    .with("dev", setup.dev());
+                        });
     }
 
     private static List<Current> ownOutboxes(Inquiry in) {

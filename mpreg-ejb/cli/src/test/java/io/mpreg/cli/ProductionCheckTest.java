@@ -1,0 +1,128 @@
+package io.mpreg.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code mpreg check --production}. The scripted node has no TLS. */
+class ProductionCheckTest extends ScriptedNode {
+    private static final String SECURED = "mpreg.transport.secured:Yes";
+    private static final String SAFE = "{'application':'shop','edition':'0.5','outbox':true}";
+    private static final String NONE = items();
+
+    private static String items(String... rows) {
+        return "{'items':[" + String.join(",", rows) + "]}";
+    }
+
+    /** Scripts nodes that all have the same keys, each as {@code key:value}. */
+    private void nodes(List<String> ids, String scheme, String... keys) {
+        replies.add(
+                items(
+                        ids.stream()
+                                .map(id -> "{'node':'%s','url':'%s://h/'}".formatted(id, scheme))
+                                .toArray(String[]::new)));
+        String settings =
+                Stream.of(keys)
+                        .map(key -> "{'key':'" + key.replaceFirst(":", "','value':'") + "'}")
+                        .collect(Collectors.joining(","));
+        ids.forEach(id -> replies.add(items(settings)));
+    }
+
+    private Result checkWithoutTls() {
+        return run("check", "--production", "--accept", "TLS");
+    }
+
+    @Test
+    void anOpenPairIsToldAllThatItLacks() {
+        nodes(List.of("a", "b"), "ws", "mpreg.transport.tcp:7400");
+        replies.add(items("{'application':'shop','edition':'0.4','outbox':false,'dev':true}"));
+        replies.add("{'takeover':[]}");
+
+        Result result = run("check", "--production");
+
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.out().lines().map(line -> line.split(":", 2)[0]))
+                .containsExactly(
+                        "MPREG WARNING - not ready for production (nodes a, b; applications shop)",
+                        "login",
+                        "tls",
+                        "tls",
+                        "tls",
+                        "copies",
+                        "vote",
+                        "outbox",
+                        "edition",
+                        "dev");
+        assertThat(result.out())
+                .contains("mpreg.transport.secured=true", "mpreg.cluster.witness", "tcp-tls");
+    }
+
+    @Test
+    void oneNodeNeedsNeitherCopiesNorAVote() {
+        nodes(List.of("a"), "wss", SECURED);
+        replies.add(items(SAFE));
+
+        assertThat(checkWithoutTls())
+                .isEqualTo(
+                        new Result(
+                                0,
+                                "MPREG OK - ready for production (nodes a; applications shop)",
+                                ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"auto | 0", "scratch.#=1, # = AUTO | 0", "3 | 1", "orders.#=auto | 1"})
+    void threeNodesNeedCopiesOfWhateverIsNew(String rules, int exit) {
+        nodes(List.of("a", "b", "c"), "wss", SECURED, "mpreg.queue.replicas:" + rules);
+        replies.addAll(List.of(items(SAFE), "{'takeover':[]}", NONE, NONE));
+
+        assertThat(checkWithoutTls().exit()).isEqualTo(exit);
+    }
+
+    @Test
+    void aPairIsToldWhatHasOneCopyAndWhyItCannotTakeOver() {
+        nodes(List.of("a", "b"), "wss", SECURED, "mpreg.cluster.witness:jdbc/shop");
+        replies.add(items(SAFE));
+        replies.add("{'takeover':[{'possible':true},{'possible':false,'reason':'no database'}]}");
+        replies.add(items("{'queue':'orders'}", "{'queue':'mail'}", "{'queue':'mpreg.parked.x'}"));
+        replies.add(items("{'queues':['orders']}"));
+
+        assertThat(checkWithoutTls().out().lines().skip(1))
+                .satisfiesExactly(
+                        line -> assertThat(line).startsWith("copies: only one node holds mail. "),
+                        line -> assertThat(line).startsWith("vote: no database. "));
+    }
+
+    @Test
+    void theDefaultsOfDevAreFoundWithoutAnApplication() {
+        nodes(List.of("a"), "wss", SECURED, "mpreg.queue.ack-timeout:1h','source':'profile dev");
+        replies.add(NONE);
+
+        assertThat(run("--json", "check", "--production", "--accept", "tls, vote").out())
+                .contains("no application has reported", "\"findings\":[{\"need\":\"dev\"");
+    }
+
+    @Test
+    void aNodeThatDoesNotAnswerLeavesTheVerdictUnknown() {
+        replies.add(items("{'node':'a'}", "{'node':'b','state':'SILENT'}"));
+
+        Result result = checkWithoutTls();
+
+        assertThat(result.exit()).isEqualTo(3);
+        assertThat(result.out()).contains("no answer from b");
+    }
+
+    @Test
+    void anOptionThatCannotActIsRefused() {
+        assertThat(run("check", "--accept", "tls").out()).contains("needs --production");
+        assertThat(run("check", "--production", "--accept", "ssl").exit()).isEqualTo(3);
+        assertThat(requests).isEmpty();
+    }
+}
