@@ -81,6 +81,9 @@
     <artemis-selector.version>2.57.0</artemis-selector.version>
     <microraft.version>0.9</microraft.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <!-- Each published jar sets its own. -->
+    <module.name>io.mpreg.unpublished</module.name>
+    <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
     <jspecify.version>1.0.1</jspecify.version>
     <preact.version>10.26.4</preact.version>
     <htm.version>3.1.1</htm.version>
@@ -99,6 +102,7 @@
     <yasson.version>3.0.5</yasson.version>
     <parsson.version>1.1.9</parsson.version>
     <weld.version>5.1.6.Final</weld.version>
+    <agroal.version>2.8</agroal.version>
     <derby.version>10.16.1.1</derby.version>
     <h2.version>2.3.232</h2.version>
     <mariadb.version>3.5.3</mariadb.version>
@@ -106,6 +110,8 @@
     <joram.version>6.2.8</joram.version>
     <junit4.version>4.13.2</junit4.version>
     <hamcrest.version>1.3</hamcrest.version>
+    <!-- The last line for JPA 3.1, which the test kit and the project of mpreg new use. -->
+    <hibernate-ee10.version>6.6.53.Final</hibernate-ee10.version>
     <hibernate.version>7.4.17.Final</hibernate.version>
     <bucket4j.version>8.21.0</bucket4j.version>
     <spring.version>7.1.0</spring.version>
@@ -245,6 +251,11 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains</groupId>
+        <artifactId>annotations</artifactId>
+        <version>${jetbrains-annotations.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>
@@ -446,6 +457,9 @@
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
+              <manifestEntries>
+                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+              </manifestEntries>
             </archive>
           </configuration>
         </plugin>
@@ -459,6 +473,9 @@
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
+              <manifestEntries>
+                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+              </manifestEntries>
             </archive>
           </configuration>
         </plugin>

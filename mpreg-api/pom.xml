@@ -13,6 +13,7 @@
   <description>The client interfaces, the wire codecs and the remote client</description>
 
   <properties>
+    <module.name>io.mpreg.api</module.name>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <sources.skip>false</sources.skip>
     <sources.includes>core/src/main/**,client/src/main/**,cdi/src/main/**</sources.includes>
@@ -30,6 +31,11 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jetbrains</groupId>
+      <artifactId>annotations</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -101,10 +107,36 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
               <sourcepath>core/src/main/java;client/src/main/java;cdi/src/main/java</sourcepath>
-              <excludePackageNames>io.mpreg.wire,io.mpreg.wire.*,io.mpreg.concurrent,io.mpreg.client.*,io.mpreg.api.config,io.mpreg.api.cdi.*</excludePackageNames>
-              <!-- Internal. Its signatures have types within a record of io.mpreg.wire, on which the Javadoc of JDK 17 crashes. -->
+              <excludePackageNames>io.mpreg.wire,io.mpreg.wire.*,io.mpreg.concurrent,io.mpreg.client.*,io.mpreg.api.config,io.mpreg.api.cdi.*,io.mpreg.api.spi,io.mpreg.api.codec.mapping</excludePackageNames>
+              <overview>${project.basedir}/src/main/javadoc/overview.html</overview>
+              <groups>
+                <group>
+                  <title>Core</title>
+                  <packages>io.mpreg.api:io.mpreg.api.queue:io.mpreg.api.topic:io.mpreg.api.rpc:io.mpreg.api.workflow:io.mpreg.api.cache:io.mpreg.api.lock:io.mpreg.api.schedule</packages>
+                </group>
+                <group>
+                  <title>Advanced</title>
+                  <packages>io.mpreg.*</packages>
+                </group>
+              </groups>
+              <!-- The internal types of the other packages. -->
               <sourceFileExcludes>
-                <exclude>**/MonitorLoop.java</exclude>
+                <exclude>**/cdi/*Interceptor.java</exclude>
+                <exclude>**/cdi/*Producer.java</exclude>
+                <exclude>**/cdi/Guarded.java</exclude>
+                <exclude>**/cdi/MpregExtension.java</exclude>
+                <exclude>**/cdi/Observed*.java</exclude>
+                <exclude>**/cdi/Retried.java</exclude>
+                <exclude>**/jsonb/JsonbRules.java</exclude>
+                <exclude>**/jsonb/RefSerializer.java</exclude>
+                <exclude>**/client/ApplicationRuntime.java</exclude>
+                <exclude>**/client/DeliveryLeases.java</exclude>
+                <exclude>**/client/ErrorWatch.java</exclude>
+                <exclude>**/client/FailureRule.java</exclude>
+                <exclude>**/client/MonitorLoop.java</exclude>
+                <exclude>**/client/NodeFinder.java</exclude>
+                <exclude>**/client/Receiver.java</exclude>
+                <exclude>**/client/Receivers.java</exclude>
               </sourceFileExcludes>
               <doctitle>MPREG API ${project.version}</doctitle>
               <windowtitle>MPREG API</windowtitle>

@@ -14,6 +14,7 @@
   <description>The engine, and the beans that run it in a server</description>
 
   <properties>
+    <module.name>io.mpreg.ejb</module.name>
     <javac.lint>-Xlint:all,-processing,-classfile</javac.lint>
     <sources.skip>false</sources.skip>
     <sources.includes>src/main/**,*/src/main/**</sources.includes>

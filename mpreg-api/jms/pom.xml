@@ -16,6 +16,7 @@
   <description>The provider of Jakarta Messaging 3.1, over the public API</description>
 
   <properties>
+    <module.name>io.mpreg.jms</module.name>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <javac.lint>-Xlint:all,-processing,-classfile</javac.lint>
     <sources.skip>false</sources.skip>

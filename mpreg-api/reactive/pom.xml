@@ -16,6 +16,7 @@
   <description>The connector of MicroProfile Reactive Messaging 3.0, over the public API</description>
 
   <properties>
+    <module.name>io.mpreg.reactive</module.name>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <javac.lint>-Xlint:all,-processing,-classfile</javac.lint>
     <sources.skip>false</sources.skip>

@@ -16,6 +16,7 @@
   <description>The filter that makes Open Liberty write an HTTP session before it ends the response</description>
 
   <properties>
+    <module.name>io.mpreg.sessions</module.name>
     <javac.lint>-Xlint:all,-processing,-classfile</javac.lint>
     <sources.skip>false</sources.skip>
   </properties>

@@ -15,6 +15,7 @@
   <description>The command mpreg, as one runnable jar</description>
 
   <properties>
+    <module.name>io.mpreg.cli</module.name>
     <bundled.groups>io.mpreg:*,info.picocli:*,org.hdrhistogram:*,org.ow2.asm:*</bundled.groups>
   </properties>
 

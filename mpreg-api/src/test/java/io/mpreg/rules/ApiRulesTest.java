@@ -75,6 +75,7 @@ class ApiRulesTest {
                                     "javax.net.ssl..",
                                     "io.mpreg..",
                                     "jakarta.json..",
+                                    "org.jetbrains.annotations",
                                     "org.jspecify.."));
 
     @ArchTest
@@ -97,6 +98,7 @@ class ApiRulesTest {
                                             "jakarta.enterprise..",
                                             "jakarta.interceptor..",
                                             "org.eclipse.microprofile.config..",
+                                            "org.jetbrains.annotations",
                                             "org.jspecify..")
                                     .or(simpleName("Priority")));
 
@@ -129,6 +131,7 @@ class ApiRulesTest {
                                     "javax.net.ssl..",
                                     "javax.transaction.xa",
                                     "io.mpreg..",
+                                    "org.jetbrains.annotations",
                                     "org.jspecify.."));
 
     @ArchTest
@@ -186,7 +189,11 @@ class ApiRulesTest {
                     .that(resideInAPackage("io.mpreg.concurrent"))
                     .should()
                     .onlyDependOnClassesThat(
-                            resideInAnyPackage("java..", "org.jspecify..", "io.mpreg.concurrent"));
+                            resideInAnyPackage(
+                                    "java..",
+                                    "org.jetbrains.annotations",
+                                    "org.jspecify..",
+                                    "io.mpreg.concurrent"));
 
     @ArchTest
     static final ArchRule theOnlyStaticStateIsTheRegistry =

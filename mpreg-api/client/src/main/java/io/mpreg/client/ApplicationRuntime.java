@@ -1,6 +1,7 @@
 package io.mpreg.client;
 
 import java.time.Duration;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The surroundings of an application's injected client, for an adapter that works on its behalf. It
@@ -14,4 +15,5 @@ import java.time.Duration;
  * @param maxRunTime the value of {@code mpreg.client.max-run-time}
  * @since 0.3
  */
+@ApiStatus.Internal
 public record ApplicationRuntime(ClientThreads threads, Duration maxRunTime) {}

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.3
  */
+@ApiStatus.Internal
 public final class DeliveryLeases {
     private static final System.Logger LOG = System.getLogger(DeliveryLeases.class.getName());
     private static final Duration SWEEP = Duration.ofMillis(50);

@@ -2,6 +2,7 @@ package io.mpreg.client;
 
 import io.mpreg.api.MpregException;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.3
  */
+@ApiStatus.Internal
 public final class ErrorWatch implements AutoCloseable {
     private static final ThreadLocal<ErrorWatch> CURRENT = new ThreadLocal<>();
 

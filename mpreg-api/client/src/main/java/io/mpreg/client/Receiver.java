@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * One method, channel or bean that MPREG calls, with its state. {@link FailureRule} judges its
@@ -23,6 +24,7 @@ import java.util.function.LongSupplier;
  *
  * @since 0.4
  */
+@ApiStatus.Internal
 public final class Receiver {
     private static final Backoff PAUSES = new Backoff(125, 4_000);
 

@@ -1,7 +1,7 @@
 /**
  * The client, value types and errors of MPREG. Applications use this package and its subpackages,
- * which stay compatible between minor versions, except the internal ones below {@code
- * io.mpreg.api.cdi}. Start at {@link io.mpreg.api.MpregClient}.
+ * which stay compatible between minor versions, except the internal ones, which are marked. Start
+ * at {@link io.mpreg.api.MpregClient}.
  */
 @NullMarked
 package io.mpreg.api;

@@ -4,7 +4,9 @@
  * by the remote client alike; no part of the public API. Start at {@link
  * io.mpreg.concurrent.SerialExecutor}.
  */
+@ApiStatus.Internal
 @NullMarked
 package io.mpreg.concurrent;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +38,17 @@ class ReferenceTest {
     @Test
     void theKeysAreAsDeclared() throws Exception {
         ReferencePage.of("configuration.md").check(new KeyTables().regions());
+    }
+
+    @Test
+    void theCoreHasAbout30KeysWhichTheTablesDescribe() throws Exception {
+        String page = Files.readString(ReferencePage.of("configuration.md").file());
+        String core = page.split("\n## ", -1)[1];
+
+        assertThat(core).startsWith("Core");
+        assertThat(Pattern.compile("`mpreg\\.[^`]+`").matcher(core).results())
+                .hasSizeBetween(20, 35)
+                .allSatisfy(key -> assertThat(page).contains("\n| " + key.group() + " |"));
     }
 
     @Test

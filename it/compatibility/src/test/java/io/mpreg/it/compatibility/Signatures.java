@@ -1,6 +1,7 @@
 package io.mpreg.it.compatibility;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
@@ -8,12 +9,14 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -29,10 +32,35 @@ final class Signatures {
 
     /** Prints the signatures that no release has recorded yet, for a jar such as {@code JMS}. */
     public static void main(String[] args) throws Exception {
-        PublishedJar jar = PublishedJar.valueOf(args[0]);
-        SortedSet<String> added = of(jar);
-        added.removeAll(jar.released());
-        added.forEach(System.out::println);
+        added(PublishedJar.valueOf(args[0])).forEach(System.out::println);
+    }
+
+    /** Returns what a release would freeze. Internals stay only as far as they were released. */
+    static SortedSet<String> added(PublishedJar jar) throws Exception {
+        SortedSet<String> added = new TreeSet<>();
+        Set<String> released = jar.released();
+        for (String line : of(jar)) {
+            if (!released.contains(line) && !isInternal(line.split(" ", 2)[0])) {
+                added.add(line);
+            }
+        }
+        return added;
+    }
+
+    /** Returns whether a type, one that encloses it, or its package has the marker. */
+    static boolean isInternal(String type) throws IOException {
+        return isMarked(type.replaceFirst("\\$.*", ""))
+                || isMarked(type.substring(0, type.lastIndexOf('.')) + ".package-info");
+    }
+
+    /* Reflection does not see the annotation. */
+    private static boolean isMarked(String type) throws IOException {
+        try (InputStream file =
+                Signatures.class.getResourceAsStream("/" + type.replace('.', '/') + ".class")) {
+            return file != null
+                    && new String(file.readAllBytes(), StandardCharsets.ISO_8859_1)
+                            .contains("Lorg/jetbrains/annotations/ApiStatus$Internal;");
+        }
     }
 
     static SortedSet<String> of(PublishedJar jar) throws Exception {
@@ -47,7 +75,7 @@ final class Signatures {
         return lines;
     }
 
-    private static List<String> classNames(Path location) throws IOException {
+    static List<String> classNames(Path location) throws IOException {
         if (!Files.isDirectory(location)) {
             try (FileSystem jar = FileSystems.newFileSystem(location)) {
                 return classNames(jar.getPath("/"));

@@ -5,6 +5,7 @@ import io.mpreg.api.cdi.cache.CacheCalls;
 import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.InvocationContext;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1
  */
+@ApiStatus.Internal
 public class CachedInterceptor {
 
     private final CacheCalls calls;

@@ -5,6 +5,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The binding of {@link GuardedInterceptor}. {@link MpregExtension} adds it; applications do not
@@ -12,6 +13,7 @@ import java.lang.annotation.Target;
  *
  * @since 0.5
  */
+@ApiStatus.Internal
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.TYPE})
 public @interface Guarded {

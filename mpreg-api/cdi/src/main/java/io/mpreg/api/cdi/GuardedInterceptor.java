@@ -8,6 +8,7 @@ import jakarta.interceptor.InvocationContext;
 import java.io.Serializable;
 import java.lang.reflect.Method;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.5
  */
+@ApiStatus.Internal
 public class GuardedInterceptor implements Serializable {
     private static final long serialVersionUID = 1L;
     private static final String BEGUN = GuardedInterceptor.class.getName();

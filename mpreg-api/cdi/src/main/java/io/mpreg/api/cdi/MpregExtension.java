@@ -86,6 +86,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The CDI extension that provides the injected client and registers the annotated methods of one
@@ -98,6 +99,7 @@ import java.util.stream.Stream;
  *
  * @since 0.1
  */
+@ApiStatus.Internal
 public class MpregExtension implements Extension {
 
     private static final System.Logger LOG = System.getLogger(MpregExtension.class.getName());

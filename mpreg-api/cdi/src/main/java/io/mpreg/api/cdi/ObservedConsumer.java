@@ -5,6 +5,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The binding of {@link ObservedConsumerInterceptor}. {@link MpregExtension} adds it; applications
@@ -12,6 +13,7 @@ import java.lang.annotation.Target;
  *
  * @since 0.3
  */
+@ApiStatus.Internal
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.TYPE})
 public @interface ObservedConsumer {

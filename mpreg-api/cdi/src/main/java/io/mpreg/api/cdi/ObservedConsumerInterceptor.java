@@ -4,6 +4,7 @@ import io.mpreg.api.cdi.method.ObservedCalls;
 import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.InvocationContext;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.3
  */
+@ApiStatus.Internal
 public class ObservedConsumerInterceptor {
 
     private final ObservedCalls calls;

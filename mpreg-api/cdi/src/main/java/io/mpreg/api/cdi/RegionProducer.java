@@ -14,6 +14,7 @@ import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.inject.Inject;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The producer for injection points with {@link Region}. It reads the region's name from the
@@ -23,6 +24,7 @@ import java.lang.reflect.Type;
  *
  * @since 0.1
  */
+@ApiStatus.Internal
 public class RegionProducer {
 
     private final MpregClient client;

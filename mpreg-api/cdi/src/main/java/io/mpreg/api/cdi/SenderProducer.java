@@ -12,6 +12,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.inject.Inject;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The producer of senders. It is public for the container; applications do not use it directly.
@@ -20,6 +21,7 @@ import jakarta.inject.Inject;
  *
  * @since 0.4
  */
+@ApiStatus.Internal
 public class SenderProducer {
 
     private final InjectedClient joining;

@@ -3,7 +3,9 @@
  * topics, queues, RPC, cache, monitor and routing use it. Start at {@link
  * io.mpreg.client.connection.Connection}.
  */
+@ApiStatus.Internal
 @NullMarked
 package io.mpreg.client.connection;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

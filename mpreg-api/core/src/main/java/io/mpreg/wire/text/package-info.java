@@ -4,7 +4,9 @@
  * for encodings, {@link io.mpreg.wire.text.ListText} for lists and {@link
  * io.mpreg.wire.text.SecretFile} for secrets.
  */
+@ApiStatus.Internal
 @NullMarked
 package io.mpreg.wire.text;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -2,7 +2,9 @@
  * The correlation id and trace context of a thread, below the API types that show them. {@code
  * Correlation} and {@code TraceContext} use it. Start at {@link io.mpreg.wire.trace.ThreadScope}.
  */
+@ApiStatus.Internal
 @NullMarked
 package io.mpreg.wire.trace;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

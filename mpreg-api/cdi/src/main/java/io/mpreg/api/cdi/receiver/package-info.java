@@ -4,7 +4,9 @@
  * io.mpreg.api.cdi.receiver.FailedDeliveries} for queues, and at {@link
  * io.mpreg.api.cdi.receiver.SubscriberCalls} for topics.
  */
+@ApiStatus.Internal
 @NullMarked
 package io.mpreg.api.cdi.receiver;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -3,7 +3,9 @@
  * by annotated methods, the injected client and the node's endpoint, not by applications. Start at
  * {@link io.mpreg.api.cdi.security.MethodGuard}.
  */
+@ApiStatus.Internal
 @NullMarked
 package io.mpreg.api.cdi.security;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

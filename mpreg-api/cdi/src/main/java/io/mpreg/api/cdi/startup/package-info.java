@@ -3,7 +3,9 @@
  * gate asks for it, and the injected client reports what it sends. Start with {@link
  * io.mpreg.api.cdi.startup.StartupCode}.
  */
+@ApiStatus.Internal
 @NullMarked
 package io.mpreg.api.cdi.startup;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

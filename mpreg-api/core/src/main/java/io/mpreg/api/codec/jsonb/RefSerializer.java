@@ -5,8 +5,10 @@ import io.mpreg.wire.rpc.RefForm;
 import jakarta.json.bind.serializer.JsonbSerializer;
 import jakarta.json.bind.serializer.SerializationContext;
 import jakarta.json.stream.JsonGenerator;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Writes a {@link Ref} inside a bean in the form that the node recognizes. */
+@ApiStatus.Internal
 public final class RefSerializer implements JsonbSerializer<Ref> {
 
     @Override
