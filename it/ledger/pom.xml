@@ -11,10 +11,6 @@
   <artifactId>mpreg-ledger</artifactId>
   <name>MPREG :: Ledger</name>
 
-  <properties>
-    <agroal.version>2.8</agroal.version>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -48,18 +44,6 @@
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.agroal</groupId>
-      <artifactId>agroal-pool</artifactId>
-      <version>${agroal.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.agroal</groupId>
-      <artifactId>agroal-narayana</artifactId>
-      <version>${agroal.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

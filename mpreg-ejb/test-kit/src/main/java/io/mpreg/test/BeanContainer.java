@@ -117,6 +117,11 @@ final class BeanContainer implements AutoCloseable {
             }
             if (hosting.host() instanceof HandlerWatch watch) {
                 initializer.addExtensions(watch.dataSources());
+                if (settings.edition().has(EditionOption.TEST_PERSISTENCE)
+                        && loader.getResource("META-INF/persistence.xml") != null
+                        && !supplies(beans, "jakarta.transaction.")) {
+                    TestPersistence.addTo(initializer, loader, watch.dataSources());
+                }
             }
             if (!hosting.clustered()) {
                 initializer.addExtensions(new OneReplica());

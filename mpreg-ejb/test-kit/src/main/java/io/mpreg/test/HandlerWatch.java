@@ -60,10 +60,16 @@ final class HandlerWatch implements ApplicationHost {
     private final boolean clustered;
     private final Edition edition;
     private final OpenFailures failures;
-    private final NamedDataSources dataSources = new NamedDataSources();
+    private final NamedDataSources dataSources;
     private volatile boolean down;
 
-    HandlerWatch(LocalNode node, OpenFailures failures, InstantSource time, Edition edition) {
+    HandlerWatch(
+            LocalNode node,
+            OpenFailures failures,
+            InstantSource time,
+            Edition edition,
+            TestDatabases databases) {
+        this.dataSources = new NamedDataSources(databases);
         this.edition = edition;
         this.clock = time.withZone(ZoneOffset.UTC);
         this.clustered = node.cluster().isPresent();

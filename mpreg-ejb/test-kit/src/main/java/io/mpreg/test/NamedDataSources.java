@@ -8,6 +8,7 @@ import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Extension;
 import java.util.Objects;
+import java.util.Optional;
 import javax.naming.NameNotFoundException;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
@@ -16,7 +17,13 @@ import org.jspecify.annotations.Nullable;
 /** The data sources among one node's beans, whose bean names stand for JNDI names. */
 final class NamedDataSources implements Extension {
 
+    private final TestDatabases databases;
     private volatile @Nullable BeanManager beans;
+
+    /** Creates the data sources, among which the test's databases stand for all that no bean is. */
+    NamedDataSources(TestDatabases databases) {
+        this.databases = databases;
+    }
 
     void discovered(@Observes AfterBeanDiscovery event, BeanManager manager) {
         beans = manager;
@@ -34,9 +41,15 @@ final class NamedDataSources implements Extension {
             // A test may have its own provider of JNDI.
             return ApplicationHost.SERVER.dataSource(name);
         } catch (NamingException e) {
+            Optional<DataSource> inMemory = databases.named(name);
+            if (inMemory.isPresent()) {
+                return inMemory.get();
+            }
             NamingException missing =
                     new NameNotFoundException(
-                            "no bean of this test is a DataSource with @Named(\"" + name + "\")");
+                            "no bean of this test is a DataSource with @Named(\""
+                                    + name
+                                    + "\"); for a database in memory, add com.h2database:h2 with the scope test");
             missing.setRootCause(e);
             throw missing;
         }

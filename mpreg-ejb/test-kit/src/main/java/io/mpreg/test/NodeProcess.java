@@ -47,7 +47,8 @@ final class NodeProcess {
             HeapFolder disk,
             SimulatedDatabase database,
             GivenKeys keys,
-            OpenFailures failures) {
+            OpenFailures failures,
+            TestDatabases databases) {
         this.shared = shared;
         this.keys = keys;
         codec = new TestCodec(keys.edition());
@@ -67,7 +68,7 @@ final class NodeProcess {
                                 database.table(member.self().node(), platform.timers()))
                         : LocalNode.start(read.node(), platform, stores, group);
         node = started;
-        watch = new HandlerWatch(node, failures, shared::now, codec.edition());
+        watch = new HandlerWatch(node, failures, shared::now, codec.edition(), databases);
         client = watch.watched().client("test", codec);
         definitions = read.definitions().map(file -> StartImport.begin(started, platform, file));
     }

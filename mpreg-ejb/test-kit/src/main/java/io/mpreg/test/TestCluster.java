@@ -54,6 +54,7 @@ public final class TestCluster implements AutoCloseable {
                     new Scheduler(platform.platform().workers(), platform.platform(), () -> false));
     private final SimulatedDatabase database = new SimulatedDatabase(0, platform.time());
     private final OpenFailures failures = new OpenFailures();
+    private final TestDatabases databases = new TestDatabases();
     private final List<ClusterNode> nodes = new CopyOnWriteArrayList<>();
     private final List<NodeProcess> processes = new ArrayList<>();
     private final MpregClient client = WatchedClient.following(this::firstClient);
@@ -107,7 +108,13 @@ public final class TestCluster implements AutoCloseable {
     NodeProcess launch(String id, HeapFolder disk) {
         NodeProcess process =
                 new NodeProcess(
-                        platform, network.group(id), disk, database, keys.ofMember(id), failures);
+                        platform,
+                        network.group(id),
+                        disk,
+                        database,
+                        keys.ofMember(id),
+                        failures,
+                        databases);
         processes.add(process);
         return process;
     }
@@ -299,7 +306,8 @@ public final class TestCluster implements AutoCloseable {
     /* The beans of killed nodes end only now, so that the test sees none of their last steps. */
     private void shutDown() {
         platform.interruptWorkers();
-        try (platform;
+        try (databases;
+                platform;
                 OpenParts parts = new OpenParts()) {
             processes.stream()
                     .filter(NodeProcess::isRunning)

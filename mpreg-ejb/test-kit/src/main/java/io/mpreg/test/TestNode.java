@@ -40,6 +40,7 @@ public final class TestNode implements AutoCloseable {
     private final VirtualPlatform platform = new VirtualPlatform();
     private final TestCodec codec;
     private final OpenFailures failures = new OpenFailures();
+    private final TestDatabases databases = new TestDatabases();
     private final LocalNode node;
     private final HandlerWatch watch;
     private final MpregClient client;
@@ -50,7 +51,7 @@ public final class TestNode implements AutoCloseable {
         this.configuration = configuration;
         codec = new TestCodec(configuration.edition());
         node = LocalNode.start(settings, platform.platform(), new NodeStores(new MemoryStore()));
-        watch = new HandlerWatch(node, failures, platform::now, codec.edition());
+        watch = new HandlerWatch(node, failures, platform::now, codec.edition(), databases);
         client = watch.watched().client("test", codec);
         platform.skipWaitsOf(Thread.currentThread());
     }
@@ -202,7 +203,8 @@ public final class TestNode implements AutoCloseable {
         BeanContainer beans = container;
         container = null;
         platform.interruptWorkers();
-        try (platform;
+        try (databases;
+                platform;
                 codec;
                 node) {
             if (beans != null) {

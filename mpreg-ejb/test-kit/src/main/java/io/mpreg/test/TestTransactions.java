@@ -11,6 +11,8 @@ import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
+import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 import org.jboss.weld.transaction.spi.TransactionServices;
 
@@ -31,9 +33,15 @@ final class TestTransactions implements TransactionServices {
 
     /** Returns a service by the last part of its JNDI name. */
     static Object service(String name) {
-        return name.equals("UserTransaction")
-                ? jta().getUserTransaction()
-                : jta().getTransactionSynchronizationRegistry();
+        return name.equals("UserTransaction") ? jta().getUserTransaction() : registry();
+    }
+
+    static TransactionManager manager() {
+        return jta().getTransactionManager();
+    }
+
+    static TransactionSynchronizationRegistry registry() {
+        return jta().getTransactionSynchronizationRegistry();
     }
 
     private static JTAEnvironmentBean jta() {

@@ -62,6 +62,11 @@ final class VirtualPlatform implements AutoCloseable {
             }
 
             @Override
+            public Runnable upkeep(Duration delay, Runnable action) {
+                return timers.upkeep(delay, action)::cancel;
+            }
+
+            @Override
             public long millis() {
                 return Duration.ofNanos(time.nanos()).toMillis();
             }

@@ -123,6 +123,12 @@ public enum EditionOption {
     PRIVATE_FUNCTIONS(false, false, false, true),
 
     /**
+     * The test kit injects {@code @PersistenceContext} and {@code @PersistenceUnit}. If false, they
+     * stay null.
+     */
+    TEST_PERSISTENCE(false, false, false, true),
+
+    /**
      * A persistent name that has had no subscriber for a day becomes an orphan. If false, it
      * refuses guaranteed publications for as long as it is full.
      */

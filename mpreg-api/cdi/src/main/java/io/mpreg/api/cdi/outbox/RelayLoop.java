@@ -72,8 +72,12 @@ final class RelayLoop implements Runnable {
     private void stepWhileWoken(ClientThreads threads) {
         for (int seen = wakes.get(); seen > 0; seen = wakes.addAndGet(-seen)) {
             cancelTimer.run();
-            long nextMs = step() ? Math.min(pauseMs, POLL_MS) : retryMs;
-            cancelTimer = threads.after(Duration.ofMillis(nextMs), this::wake);
+            boolean works = step();
+            cancelTimer =
+                    works && pauseMs >= POLL_MS
+                            ? threads.upkeep(Duration.ofMillis(POLL_MS), this::wake)
+                            : threads.after(
+                                    Duration.ofMillis(works ? pauseMs : retryMs), this::wake);
         }
     }
 
