@@ -14,7 +14,7 @@
   <properties>
     <shop>${project.build.directory}/shop</shop>
     <servers>${project.basedir}/../../liberty-config/${servers.folder}</servers>
-    <nullaway.options>-XepOpt:NullAway:AnnotatedPackages=io.mpreg,shop</nullaway.options>
+    <nullaway.options>-XepOpt:NullAway:AnnotatedPackages=io.mpreg,shop -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.persistence.PersistenceContext</nullaway.options>
   </properties>
 
   <dependencies>
@@ -33,6 +33,17 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+      <version>${hibernate-ee10.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jboss.arquillian.junit5</groupId>
       <artifactId>arquillian-junit5-container</artifactId>
       <scope>test</scope>
@@ -42,6 +53,9 @@
   <build>
     <sourceDirectory>${shop}/src/main/java</sourceDirectory>
     <testSourceDirectory>${shop}/src/test/java</testSourceDirectory>
+    <resources>
+      <resource><directory>${shop}/src/main/resources</directory></resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -109,9 +123,10 @@
                       <attribute name="server"/>
                       <attribute name="home"/>
                       <attribute name="skip"/>
+                      <attribute name="more" default=""/>
                       <sequential>
                         <exec executable="${project.basedir}/follow" failonerror="true">
-                          <arg line="@{server} --ports 2148 --skip @{skip}"/>
+                          <arg line="@{server} --ports 2148 --skip @{skip} @{more}"/>
                           <env key="MPREG_LOCAL_SERVER" file="${servers}/@{home}"/>
                           <env key="MAVEN_REPOSITORY" file="${settings.localRepository}"/>
                           <env key="MAVEN_OPTS" value=""/>
@@ -119,8 +134,8 @@
                         </exec>
                       </sequential>
                     </macrodef>
-                    <follow server="liberty" home="wlp" skip="3,6,10"/>
-                    <follow server="wildfly" home="wildfly-${wildfly.version}" skip="2,3,6,7,8,9,10,11"/>
+                    <follow server="liberty" home="wlp" skip="6,10" more="--production"/>
+                    <follow server="wildfly" home="wildfly-${wildfly.version}" skip="2,6,7,8,9,10,11"/>
                   </target>
                 </configuration>
               </execution>

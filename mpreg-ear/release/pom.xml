@@ -115,6 +115,8 @@
                 <replace file="${folder}/bin/mpreg-local">
                   <replacefilter token="@liberty.version@" value="${liberty.version}"/>
                   <replacefilter token="@wildfly.version@" value="${wildfly.version}"/>
+                  <replacefilter token="@h2.version@" value="${h2.version}"/>
+                  <replacefilter token="@postgresql.version@" value="${postgresql.version}"/>
                 </replace>
 
                 <ant antfile="repository.xml"/>

@@ -11,9 +11,12 @@
     <mpreg.repository>REPOSITORY</mpreg.repository>
     <liberty.version>@liberty.version@</liberty.version>
     <wildfly.dist.version>@wildfly.version@</wildfly.dist.version>
-    <!-- For the servers that Maven starts. Leave the profile dev out of production. -->
+    <h2.version>@h2.version@</h2.version>
+    <postgresql.version>@postgresql.version@</postgresql.version>
+    <!-- For the servers that Maven starts. -->
     <http.port>9080</http.port>
-    <config.profile>dev</config.profile>
+    <!-- The profile is named after Maven's goal, so liberty:dev and wildfly:dev have dev, and no package does. -->
+    <config.profile>${mojo.goal}</config.profile>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -66,6 +69,19 @@
     <dependency>
       <groupId>io.mpreg</groupId>
       <artifactId>mpreg-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The test kit runs JPA with these two. -->
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+      <version>@hibernate-ee10.version@</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <version>${h2.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -156,6 +172,16 @@
                   <version>${mpreg.version}</version>
                   <type>ear</type>
                 </dependency>
+                <dependency>
+                  <groupId>com.h2database</groupId>
+                  <artifactId>h2</artifactId>
+                  <version>${h2.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.postgresql</groupId>
+                  <artifactId>postgresql</artifactId>
+                  <version>${postgresql.version}</version>
+                </dependency>
               </copyDependencies>
             </configuration>
             <executions>
@@ -223,6 +249,16 @@
                   </artifactItems>
                 </configuration>
               </execution>
+              <execution>
+                <id>driver</id>
+                <phase>package</phase>
+                <goals><goal>copy</goal></goals>
+                <configuration>
+                  <artifact>org.postgresql:postgresql:${postgresql.version}</artifact>
+                  <stripVersion>true</stripVersion>
+                  <outputDirectory>${server.home}/standalone/deployments</outputDirectory>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>
@@ -253,6 +289,17 @@
                 <arg>-Dmp.config.profile=${config.profile}</arg>
               </serverArgs>
             </configuration>
+            <executions>
+              <execution>
+                <id>database</id>
+                <phase>package</phase>
+                <goals><goal>execute-commands</goal></goals>
+                <configuration>
+                  <offline>true</offline>
+                  <scripts><script>src/main/wildfly/database.cli</script></scripts>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "new",
         description =
-                "Writes a Maven project with a queue and two tests, for Open Liberty and WildFly.")
+                "Writes a Maven project with a queue, a database and tests, for Open Liberty and WildFly.")
 public final class NewCommand implements Runnable {
 
     @Parameters(

@@ -1,20 +1,17 @@
 package shop;
 
-import io.mpreg.api.Sender;
 import io.mpreg.api.queue.MpregConsumer;
-import io.mpreg.api.queue.MpregQueue;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
 
 @ApplicationScoped
 public class Billing {
-    @Inject
-    @MpregQueue("invoices")
-    Sender<String> invoices;
+    @PersistenceContext EntityManager database;
 
     @MpregConsumer(queue = "orders")
     public void bill(Order order) {
-        invoices.send("Invoice for order " + order.id());
+        database.persist(new Invoice(order));
         System.getLogger("billing").log(System.Logger.Level.INFO, "Billed order " + order.id());
     }
 }

@@ -12,7 +12,16 @@
   <variable name="http.port" defaultValue="9080"/>
   <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="${http.port}" httpsPort="-1"/>
 
-  <!-- Maven copies both files. The node and the application share the API. -->
+  <!-- The variable JDBC_URL replaces the embedded database. -->
+  <variable name="jdbc.url" defaultValue="jdbc:h2:file:${server.output.dir}/database/shop;WRITE_DELAY=0"/>
+  <dataSource id="shop" jndiName="jdbc/shop" type="java.sql.Driver" validationTimeout="5s">
+    <jdbcDriver>
+      <library><fileset dir="${server.config.dir}/mpreg" includes="h2.jar postgresql.jar"/></library>
+    </jdbcDriver>
+    <properties URL="${jdbc.url}"/>
+  </dataSource>
+
+  <!-- Maven copies the drivers and these two files. The node and the application share the API. -->
   <library id="mpreg">
     <file name="${server.config.dir}/mpreg/mpreg-api.jar"/>
   </library>

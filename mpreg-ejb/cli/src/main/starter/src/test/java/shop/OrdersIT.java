@@ -2,25 +2,21 @@ package shop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mpreg.api.MpregClient;
-import io.mpreg.api.queue.QueueSpec;
 import jakarta.inject.Inject;
 import jakarta.transaction.UserTransaction;
 import java.io.File;
-import java.time.Duration;
 import java.util.List;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(ArquillianExtension.class)
 public class OrdersIT {
     @Inject Orders orders;
-    @Inject MpregClient mpreg;
+    @Inject Invoices invoices;
     @Inject UserTransaction transaction;
 
     @Deployment
@@ -30,28 +26,24 @@ public class OrdersIT {
                 .merge(ShrinkWrap.createFromZipFile(WebArchive.class, built));
     }
 
-    /* The node keeps its data from one run to the next. */
-    @BeforeEach
-    void emptyTheQueues() {
-        for (String queue : List.of("orders", "invoices")) {
-            mpreg.queues().create(QueueSpec.named(queue));
-            mpreg.queues().purge(queue);
-        }
-    }
-
     @Test
     void anOrderThatRollsBackIsNotBilled() throws Exception {
+        // The database keeps its rows from one run to the next.
+        int last = invoices.billedOrders().stream().reduce(0, Math::max);
+
         transaction.begin();
-        orders.place(new Order(1, "tea", 2));
+        orders.place(new Order(last + 1, "tea", 2));
         transaction.rollback();
 
         transaction.begin();
-        orders.place(new Order(2, "tea", 2));
+        orders.place(new Order(last + 2, "tea", 2));
         transaction.commit();
 
-        // The queue keeps the order, so an invoice for order 1 would come first.
-        var first = mpreg.queues().take("invoices", String.class, Duration.ofMinutes(1));
-        first.orElseThrow().ack().toCompletableFuture().join();
-        assertEquals("Invoice for order 2", first.orElseThrow().body());
+        for (int tries = 0; tries < 600 && !invoices.billedOrders().contains(last + 2); tries++) {
+            Thread.sleep(100);
+        }
+        assertEquals(
+                List.of(last + 2),
+                invoices.billedOrders().stream().filter(id -> id > last).toList());
     }
 }
