@@ -38,7 +38,9 @@ final class TestDatabases implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        byName.values().forEach(Database::close);
+        for (Database database : byName.values()) {
+            database.close();
+        }
         byName.clear();
     }
 
