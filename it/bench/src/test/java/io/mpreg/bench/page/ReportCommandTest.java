@@ -69,6 +69,22 @@ class ReportCommandTest {
     }
 
     @Test
+    void thePageHasAtMost25FiguresFromOneBuildOnOneMachine() throws IOException {
+        List<Run> stored = RunFile.readIfPresent(REPOSITORY.resolve(ReportCommand.STORED));
+        List<FigureSpec> rows = FigureSpec.read(REPOSITORY.resolve(ReportCommand.ROWS));
+
+        assertThat(rows).allMatch(row -> Figure.find(row, stored).isPresent(), "measured");
+        assertThat(rows.stream().mapToInt(row -> Math.max(1, row.peers().size())).sum())
+                .isLessThanOrEqualTo(25);
+        assertThat(stored.stream().map(run -> run.header().text("commit")).distinct())
+                .singleElement()
+                .asString()
+                .doesNotContain("modified");
+        assertThat(stored.stream().map(run -> run.header().text("processor")).distinct())
+                .hasSize(1);
+    }
+
+    @Test
     void aRowShowsTheLatestRunOfEachServerWithItsSettings() throws IOException {
         report("'on':'liberty'", 9000);
         assertThat(text(ReportCommand.PAGE)).doesNotContain("| Large");
