@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What a new user does by the manual raises nothing critical. */
+/** The first steps of a new user raise nothing critical. */
 class QuietAlertsTest extends RestFixture {
 
     @Test

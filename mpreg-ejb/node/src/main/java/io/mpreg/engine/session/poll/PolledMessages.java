@@ -19,17 +19,18 @@ final class PolledMessages implements PollAnswer {
     private static final Refusal BROKEN =
             Refusal.requeue("the answer to the worker's poll broke off");
 
-    private final HeldDeliveries held;
+    private final PolledDeliveries held;
     private final Permissions user;
-    private final List<HeldDelivery> deliveries = new ArrayList<>();
+    private final List<PolledDelivery> deliveries = new ArrayList<>();
     private final List<Map<String, Object>> messages = new ArrayList<>();
     private long bytes;
 
     /** A delivery that no poll has yet, and its message. */
-    record Arrival(HeldDelivery held, Map<String, Object> message) {}
+    record Arrival(PolledDelivery held, Map<String, Object> message) {}
 
     /** Takes from the arrivals as many as a poll asks for. */
-    PolledMessages(HeldDeliveries held, Permissions user, PollSpec poll, Deque<Arrival> arrivals) {
+    PolledMessages(
+            PolledDeliveries held, Permissions user, PollSpec poll, Deque<Arrival> arrivals) {
         this.held = held;
         this.user = user;
         while (!arrivals.isEmpty() && messages.size() < poll.max() && bytes < MAX_BYTES) {

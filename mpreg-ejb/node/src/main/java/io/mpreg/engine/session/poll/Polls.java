@@ -51,7 +51,7 @@ public final class Polls {
 
     private final SessionHost host;
     private final Scheduler workers;
-    private final HeldDeliveries held;
+    private final PolledDeliveries held;
     private final UserQuota quota;
     private final Map<Key, SharedConsumer> consumers = new ConcurrentHashMap<>();
     private final AtomicInteger waiting = new AtomicInteger();
@@ -63,7 +63,7 @@ public final class Polls {
     public Polls(SessionHost host) {
         this.host = host;
         this.workers = new Scheduler(host.platform().workers(), host.platform(), () -> closed);
-        this.held = new HeldDeliveries(host);
+        this.held = new PolledDeliveries(host);
         this.quota = new UserQuota(host, "waiting polls");
     }
 

@@ -50,12 +50,12 @@ final class SharedConsumer {
     private static final Duration FULL_PAUSE = Duration.ofMillis(100);
 
     private final SessionHost host;
-    private final HeldDeliveries held;
+    private final PolledDeliveries held;
     private final Permissions user;
     private final Scheduler workers;
     private final SerialLoop loop;
     private final SerialLoop.Step step;
-    private final Set<HeldDelivery> unsettled = ConcurrentHashMap.newKeySet();
+    private final Set<PolledDelivery> unsettled = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<MpregException> ended = new CompletableFuture<>();
 
     /** The monotonic time of its latest poll, in milliseconds. */
@@ -79,7 +79,7 @@ final class SharedConsumer {
     /** The request to end the open take. Its answer holds for the polls that were due before it. */
     private record Drain(long time, long lastPoll) {}
 
-    SharedConsumer(SessionHost host, HeldDeliveries held, Permissions user, Scheduler workers) {
+    SharedConsumer(SessionHost host, PolledDeliveries held, Permissions user, Scheduler workers) {
         this.host = host;
         this.held = held;
         this.user = user;
@@ -148,7 +148,7 @@ final class SharedConsumer {
     }
 
     private void delivered(NodeDelivery delivery) {
-        HeldDelivery one = held.add(delivery, user, unsettled);
+        PolledDelivery one = held.add(delivery, user, unsettled);
         PolledMessages.Arrival arrival =
                 new PolledMessages.Arrival(one, one.describe(host.timestamps()));
         delivery.discardPayload();

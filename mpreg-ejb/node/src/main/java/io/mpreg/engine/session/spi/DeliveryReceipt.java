@@ -38,13 +38,14 @@ public record DeliveryReceipt(String node, Ulid id) {
     /** Reads a text, or refuses one that no node has written for this queue. */
     public static DeliveryReceipt parse(String queue, String given) {
         String text = given.strip();
-        String[] parts = text.split("\\.", 4);
-        if (parts.length == 3 && Ulid.isValid(parts[0]) && parts[2].length() <= MAX_NODE) {
+        String id = text.substring(0, Math.max(0, text.indexOf('.')));
+        String issuer = text.substring(text.lastIndexOf('.') + 1);
+        if (Ulid.isValid(id) && issuer.length() <= MAX_NODE) {
             try {
-                byte[] node = Base64.getUrlDecoder().decode(parts[2]);
+                byte[] node = Base64.getUrlDecoder().decode(issuer);
                 DeliveryReceipt receipt =
                         new DeliveryReceipt(
-                                new String(node, StandardCharsets.UTF_8), Ulid.parse(parts[0]));
+                                new String(node, StandardCharsets.UTF_8), Ulid.parse(id));
                 if (receipt.text(queue).equals(text)) {
                     return receipt;
                 }

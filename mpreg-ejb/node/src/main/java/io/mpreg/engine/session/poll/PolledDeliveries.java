@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-final class HeldDeliveries {
+final class PolledDeliveries {
     private static final int REMEMBERED = 16_384;
 
     /** The time for which a receipt outlasts its deadline, which the queue's node alone judges. */
@@ -40,11 +40,11 @@ final class HeldDeliveries {
 
     final UserQuota quota;
     private final SessionHost host;
-    private final Map<Ulid, HeldDelivery> held = new ConcurrentHashMap<>();
+    private final Map<Ulid, PolledDelivery> held = new ConcurrentHashMap<>();
     private final Set<Ulid> used =
             Collections.synchronizedSet(RecentMap.setOfLastAdded(REMEMBERED));
 
-    HeldDeliveries(SessionHost host) {
+    PolledDeliveries(SessionHost host) {
         this.host = host;
         this.quota = new UserQuota(host, "unacknowledged messages of workers");
     }
@@ -58,9 +58,9 @@ final class HeldDeliveries {
         return TimeUnit.NANOSECONDS.toMillis(host.platform().clock().nanos());
     }
 
-    HeldDelivery add(NodeDelivery delivery, Permissions user, Set<HeldDelivery> siblings) {
-        HeldDelivery one =
-                new HeldDelivery(
+    PolledDelivery add(NodeDelivery delivery, Permissions user, Set<PolledDelivery> siblings) {
+        PolledDelivery one =
+                new PolledDelivery(
                         new DeliveryReceipt(host.node().node(), host.ulids().next()),
                         delivery,
                         user,
@@ -72,7 +72,7 @@ final class HeldDeliveries {
         return one;
     }
 
-    void forget(HeldDelivery one) {
+    void forget(PolledDelivery one) {
         if (held.remove(one.receipt.id(), one)) {
             one.siblings.remove(one);
             quota.release(one.user, one.bytes);
@@ -80,23 +80,23 @@ final class HeldDeliveries {
     }
 
     /** Returns a delivery to its queue on behalf of a worker that has not got it. */
-    void giveBack(HeldDelivery one, Refusal refusal) {
+    void giveBack(PolledDelivery one, Refusal refusal) {
         forget(one);
         // If this fails, the queue takes it back after its timeout.
         var unused = one.delivery.nack(refusal);
     }
 
     /** Forgets the deliveries that their queues have taken back. */
-    void sweep(Set<HeldDelivery> deliveries) {
+    void sweep(Set<PolledDelivery> deliveries) {
         long overdue = now() - GRACE_MS;
-        for (HeldDelivery one : deliveries) {
+        for (PolledDelivery one : deliveries) {
             if (one.deadline < overdue || one.delivery.isSettled()) {
                 forget(one);
             }
         }
     }
 
-    CompletionStage<Boolean> extend(HeldDelivery one, Duration time) {
+    CompletionStage<Boolean> extend(PolledDelivery one, Duration time) {
         CompletionStage<Boolean> extended = one.delivery.extend(time);
         one.deadline = Deadlines.after(now(), time);
         return extended;
@@ -110,7 +110,7 @@ final class HeldDeliveries {
         List<CompletableFuture<Void>> outcomes = new ArrayList<>();
         for (DeliveryReceipt receipt : receipts) {
             try {
-                HeldDelivery one = find(caller, receipt);
+                PolledDelivery one = find(caller, receipt);
                 CompletionStage<Boolean> done;
                 if (use instanceof ReceiptUse.Extend extension) {
                     done = extend(one, extension.time());
@@ -122,7 +122,8 @@ final class HeldDeliveries {
                     batch.add(one.delivery);
                     done = settled(one, acknowledged.thenApply(all -> all.get(place)));
                 }
-                outcomes.add(done.thenAccept(HeldDeliveries::requireInTime).toCompletableFuture());
+                outcomes.add(
+                        done.thenAccept(PolledDeliveries::requireInTime).toCompletableFuture());
             } catch (MpregException e) {
                 outcomes.add(CompletableFuture.failedFuture(e));
             }
@@ -138,7 +139,7 @@ final class HeldDeliveries {
         return outcomes;
     }
 
-    private CompletionStage<Boolean> settled(HeldDelivery one, CompletionStage<Boolean> outcome) {
+    private CompletionStage<Boolean> settled(PolledDelivery one, CompletionStage<Boolean> outcome) {
         used.add(one.receipt.id());
         forget(one);
         return outcome.whenComplete(
@@ -149,8 +150,8 @@ final class HeldDeliveries {
                 });
     }
 
-    private HeldDelivery find(Permissions caller, DeliveryReceipt receipt) {
-        HeldDelivery one = held.get(receipt.id());
+    private PolledDelivery find(Permissions caller, DeliveryReceipt receipt) {
+        PolledDelivery one = held.get(receipt.id());
         if (one == null) {
             throw used.contains(receipt.id())
                     ? MpregException.of(

@@ -19,7 +19,7 @@ import java.util.Set;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-final class HeldDelivery {
+final class PolledDelivery {
     /** The heap of a delivery and its receipt, without headers and payload. */
     private static final int OVERHEAD = 768;
 
@@ -32,16 +32,16 @@ final class HeldDelivery {
     final int bytes;
 
     /** The unsettled deliveries of its consumer. */
-    final Set<HeldDelivery> siblings;
+    final Set<PolledDelivery> siblings;
 
     /** The monotonic time at which its queue takes it back, in milliseconds. */
     volatile long deadline;
 
-    HeldDelivery(
+    PolledDelivery(
             DeliveryReceipt receipt,
             NodeDelivery delivery,
             Permissions user,
-            Set<HeldDelivery> siblings) {
+            Set<PolledDelivery> siblings) {
         this.receipt = receipt;
         this.delivery = delivery;
         this.user = user;
