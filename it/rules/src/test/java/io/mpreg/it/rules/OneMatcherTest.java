@@ -33,6 +33,7 @@ class OneMatcherTest {
                     "PatternJoin.java",
                     "AuditLog.java",
                     "EntityTag.java",
+                    "DeliveryReceipt.java",
                     "Holding.java",
                     "LinkQueues.java",
                     "ServerTls.java",

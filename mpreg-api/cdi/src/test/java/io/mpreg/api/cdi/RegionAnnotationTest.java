@@ -81,6 +81,10 @@ class RegionAnnotationTest {
 
     @SuppressWarnings("UnusedMethod") // called by reflection through Partial
     private record IdleThreads(List<Runnable> background) {
+        Runnable upkeep(Duration delay, Runnable action) {
+            return () -> {};
+        }
+
         Executor callbacks() {
             return background::add;
         }
