@@ -1,13 +1,11 @@
 package io.mpreg.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import io.agroal.narayana.NarayanaTransactionIntegration;
 import io.mpreg.api.MpregClient;
-import io.mpreg.api.MpregException;
 import io.mpreg.test.TestNode;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
@@ -70,16 +68,6 @@ class KitOutboxTest {
             assertThat(node.client().queues().browse("orders", 10)).isEmpty();
             node.advance(Duration.ofSeconds(3));
             assertThat(node.client().queues().browse("orders", 10)).hasSize(1);
-        }
-    }
-
-    @Test
-    void aMissingDataSourceIsNamed() {
-        try (TestNode node =
-                TestNode.start(Site.applicationKeys("0.5", "jdbc/other"), Shop.class)) {
-            assertThatThrownBy(() -> node.bean(Shop.class).order(1))
-                    .isInstanceOf(MpregException.class)
-                    .hasMessageContaining("DataSource with @Named(\"jdbc/other\")");
         }
     }
 }

@@ -88,7 +88,7 @@ class FunctionCallTest extends RestFixture {
                 .containsEntry("errorType", "CardDeclined");
         assertThat(send(500, CALL + "{'args':[2]}")).containsEntry("code", "MPREG-1003");
         send(504, CALL + "{'args':[3],'timeoutMs':100}");
-        TestConnection lost = begin(CALL + "{'args':[3],'timeoutMs':60000}");
+        TestConnection lost = startRequest(CALL + "{'args':[3],'timeoutMs':60000}");
         pass(100);
         nodes.kill("b");
         pass(30_000);
@@ -114,7 +114,7 @@ class FunctionCallTest extends RestFixture {
     void waitingCallsLeaveRoomForOtherRequestsAndEndWithTheirClients() {
         provide(call -> new CompletableFuture<>());
         List<TestConnection> calls =
-                Stream.generate(() -> begin(CALL + "{}"))
+                Stream.generate(() -> startRequest(CALL + "{}"))
                         .limit(2 * Administration.MAX_REQUESTS)
                         .toList();
         pass(100);

@@ -21,8 +21,8 @@ class PollTest extends WorkerSteps {
     void aPollEndsWithItsFirstMessagesOrItsTime(String node) {
         startWith("");
         at = node;
-        TestConnection brief = begin(RECEIVE + "{'waitMs':1000}");
-        TestConnection patient = begin(RECEIVE + "{'waitMs':20000,'max':10}");
+        TestConnection brief = startRequest(RECEIVE + "{'waitMs':1000}");
+        TestConnection patient = startRequest(RECEIVE + "{'waitMs':20000,'max':10}");
         pass(900);
         assertThat(brief.isWaiting()).isTrue();
         assertThat(receive("")).isEmpty();
@@ -111,7 +111,7 @@ class PollTest extends WorkerSteps {
     void aWorkerThatHasLeftCostsNoAttempt(boolean reported) {
         startWith("{'maxRetries':0}");
         List<TestConnection> gone =
-                Stream.generate(() -> begin(RECEIVE + "{'waitMs':20000}")).limit(5).toList();
+                Stream.generate(() -> startRequest(RECEIVE + "{'waitMs':20000}")).limit(5).toList();
         pass(500);
         gone.forEach(reported ? TestConnection::abandon : TestConnection::close);
 
@@ -128,7 +128,9 @@ class PollTest extends WorkerSteps {
         keys.put("mpreg.node.memory", "200MiB");
         startWith("");
         List<TestConnection> polls =
-                Stream.generate(() -> begin(RECEIVE + "{'waitMs':20000}")).limit(5_000).toList();
+                Stream.generate(() -> startRequest(RECEIVE + "{'waitMs':20000}"))
+                        .limit(5_000)
+                        .toList();
         pass(100);
         assertThat(gauge("rest.polls")).isEqualTo(5_000);
         assertThat(count("consumers")).isEqualTo(1);
@@ -150,7 +152,9 @@ class PollTest extends WorkerSteps {
         startWith("");
         caller = CLIENT;
         List<TestConnection> polls =
-                Stream.generate(() -> begin(RECEIVE + "{'waitMs':20000}")).limit(1_000).toList();
+                Stream.generate(() -> startRequest(RECEIVE + "{'waitMs':20000}"))
+                        .limit(1_000)
+                        .toList();
 
         assertThat(polls.get(999).status()).isEqualTo(429);
         assertThat(gauge("rest.pollsRefused"))
@@ -247,7 +251,7 @@ class PollTest extends WorkerSteps {
         assertThat(send(409, "POST /queues/single/receive").text("detail"))
                 .contains("singleActive");
 
-        TestConnection poll = begin(RECEIVE + "{'waitMs':20000}");
+        TestConnection poll = startRequest(RECEIVE + "{'waitMs':20000}");
         send(200, "DELETE /queues/q");
         pass(500);
         assertThat(poll.status()).isEqualTo(404);
@@ -265,7 +269,9 @@ class PollTest extends WorkerSteps {
         pass(30_000);
 
         List<TestConnection> polls =
-                List.of(begin(RECEIVE + "{'waitMs':1000}"), begin(RECEIVE + "{'waitMs':3000}"));
+                List.of(
+                        startRequest(RECEIVE + "{'waitMs':1000}"),
+                        startRequest(RECEIVE + "{'waitMs':3000}"));
         pass(30_000);
 
         assertThat(polls).extracting(TestConnection::status).containsOnly(503);
@@ -277,7 +283,7 @@ class PollTest extends WorkerSteps {
         put("'payload':1");
         put("'payload':2");
         List<RestObject> taken = receive("'max':2");
-        TestConnection poll = begin(RECEIVE + "{'waitMs':20000}");
+        TestConnection poll = startRequest(RECEIVE + "{'waitMs':20000}");
 
         CompletableFuture<Void> drained = nodes.node("b").sessions().drain();
         pass(500);
@@ -305,7 +311,7 @@ class PollTest extends WorkerSteps {
         put("'payload':1");
         caller = CLIENT;
         RestObject message = receiveOne();
-        TestConnection poll = begin(RECEIVE + "{'waitMs':20000}");
+        TestConnection poll = startRequest(RECEIVE + "{'waitMs':20000}");
 
         caller = user("ada", "mpreg-admin");
         send(change);

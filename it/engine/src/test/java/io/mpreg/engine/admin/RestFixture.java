@@ -104,7 +104,7 @@ public abstract class RestFixture {
     }
 
     /** Begins a request, and does not wait for its response. */
-    TestConnection begin(String line) {
+    TestConnection startRequest(String line) {
         String[] parts = line.split(" ", 3);
         String[] target = parts[1].split("\\?", 2);
         byte[] body =
@@ -127,7 +127,7 @@ public abstract class RestFixture {
     protected RestObject send(String line) {
         String[] parts = line.split(" ", 3);
         String[] target = parts[1].split("\\?", 2);
-        TestConnection connection = begin(line);
+        TestConnection connection = startRequest(line);
         last =
                 connection.isWaiting()
                         ? nodes.await(connection.response)

@@ -56,6 +56,7 @@ class EveryOptionArrivesTest {
                     "Publication.transactions",
                     "RpcRequest.transactions",
                     "ConsumerSpec.autoAck",
+                    "FunctionSpec.exported",
                     "SubscriptionSpec.credit");
 
     @TempDir static Path data;

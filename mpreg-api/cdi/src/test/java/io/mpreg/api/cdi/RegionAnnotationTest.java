@@ -81,7 +81,7 @@ class RegionAnnotationTest {
 
     @SuppressWarnings("UnusedMethod") // called by reflection through Partial
     private record IdleThreads(List<Runnable> background) {
-        Runnable upkeep(Duration delay, Runnable action) {
+        Runnable upkeep(Duration unusedDelay, Runnable unusedAction) {
             return () -> {};
         }
 
