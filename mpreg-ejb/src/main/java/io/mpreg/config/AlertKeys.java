@@ -97,6 +97,9 @@ final class AlertKeys {
     }
 
     private static String shown(AlertType.Unit unit, double threshold) {
+        if (threshold == AlertSettings.OFF) {
+            return "off";
+        }
         return switch (unit) {
             case SECONDS -> Math.round(threshold) + "s";
             case SHARE -> Math.round(100 * threshold) + "%";

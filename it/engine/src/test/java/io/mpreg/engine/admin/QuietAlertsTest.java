@@ -2,6 +2,12 @@ package io.mpreg.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.queue.ConsumerSpec;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The first steps of a new user raise nothing critical. */
@@ -43,6 +49,32 @@ class QuietAlertsTest extends RestFixture {
 
         assertThat(column("/alerts", "alert")).isEmpty();
         assertThat(get("/health").text("status")).isNotEqualTo("CRITICAL");
+    }
+
+    @Test
+    @Tag("slow")
+    void oneBadMessageIsStillAWarningAfterHoursOfRetries() {
+        start("a");
+        send(201, "PUT /queues/q");
+        nodes.node("a")
+                .client(
+                        "shop",
+                        Codecs.inEdition(
+                                new ApplicationCodec.Unbound(Codecs.plain()), Edition.of("0.5")))
+                .queues()
+                .consume(
+                        ConsumerSpec.of("q"),
+                        String.class,
+                        delivery -> {
+                            throw new IllegalStateException("no VAT number");
+                        });
+        send(200, "POST /queues/q/messages {'payload':'bad'}");
+
+        pass(Duration.ofMinutes(370).toMillis());
+
+        assertThat(only("/alerts"))
+                .containsEntry("alert", "message_failing")
+                .containsEntry("severity", "WARNING");
     }
 
     private void settleOne(String action) {

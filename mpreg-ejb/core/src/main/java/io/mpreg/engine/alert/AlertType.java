@@ -28,7 +28,7 @@ public enum AlertType {
             "queue",
             Unit.SECONDS,
             300,
-            21_600,
+            AlertSettings.OFF,
             "A message of queue '{subject}' has not got through for {value}"),
     /**
      * The used share of a queue that has several consumer groups. The alert names the one that
