@@ -46,7 +46,7 @@ public final class Receivers implements AutoCloseable {
 
     private final Set<String> durable = ConcurrentHashMap.newKeySet();
     private volatile @Nullable ClientThreads clock;
-    private volatile @Nullable ApplicationSetup setup;
+    private volatile @Nullable Supplier<ApplicationSetup> setup;
     private volatile long silentUntil = Long.MIN_VALUE;
 
     // Guarded by this.
@@ -92,7 +92,7 @@ public final class Receivers implements AutoCloseable {
      *
      * @since 0.5
      */
-    public synchronized void describe(ApplicationSetup settings) {
+    public synchronized void describe(Supplier<ApplicationSetup> settings) {
         setup = settings;
         reportIfDue();
     }
@@ -196,7 +196,7 @@ public final class Receivers implements AutoCloseable {
 
         @Override
         public Optional<ApplicationSetup> setup() {
-            return Optional.ofNullable(setup);
+            return Optional.ofNullable(setup).map(Supplier::get);
         }
     }
 }

@@ -21,7 +21,11 @@ public enum MpregSystem {
         this.trackingPrefix = trackingPrefix;
     }
 
-    /** Returns the prefix of this system's tracking ids. */
+    /**
+     * Returns the prefix of the tracking ids that a node makes up for this system, as for a
+     * request. Messages are tracked by their own ids, and cache entries by their keys, which have
+     * no prefix.
+     */
     public String trackingPrefix() {
         return trackingPrefix;
     }

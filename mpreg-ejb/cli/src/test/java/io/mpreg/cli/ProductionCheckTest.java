@@ -1,6 +1,7 @@
 package io.mpreg.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** {@code mpreg check --production}. The scripted node has no TLS. */
 class ProductionCheckTest extends ScriptedNode {
     private static final String SECURED = "mpreg.transport.secured:Yes";
-    private static final String SAFE = "{'application':'shop','edition':'0.5','outbox':true}";
+    private static final String SAFE = "{'application':'shop','edition':'0.5','outbox':'SERVER'}";
     private static final String NONE = items();
 
     private static String items(String... rows) {
@@ -33,6 +34,12 @@ class ProductionCheckTest extends ScriptedNode {
         ids.forEach(id -> replies.add(items(settings)));
     }
 
+    /** Scripts the list of applications, and the definitions of queues. */
+    private void applications(String list, String queues) {
+        replies.add(list);
+        replies.add("{'file':'" + ("{'queues':" + queues + "}").replace("'", "\\'") + "'}");
+    }
+
     private Result checkWithoutTls() {
         return run("check", "--production", "--accept", "TLS");
     }
@@ -40,7 +47,8 @@ class ProductionCheckTest extends ScriptedNode {
     @Test
     void anOpenPairIsToldAllThatItLacks() {
         nodes(List.of("a", "b"), "ws", "mpreg.transport.tcp:7400");
-        replies.add(items("{'application':'shop','edition':'0.4','outbox':false,'dev':true}"));
+        applications(
+                items("{'application':'shop','edition':'0.4','outbox':'NONE','dev':true}"), "{}");
         replies.add("{'takeover':[]}");
 
         Result result = run("check", "--production");
@@ -65,7 +73,7 @@ class ProductionCheckTest extends ScriptedNode {
     @Test
     void oneNodeNeedsNeitherCopiesNorAVote() {
         nodes(List.of("a"), "wss", SECURED);
-        replies.add(items(SAFE));
+        applications(items(SAFE), "{}");
 
         assertThat(checkWithoutTls())
                 .isEqualTo(
@@ -81,7 +89,8 @@ class ProductionCheckTest extends ScriptedNode {
             value = {"auto | 0", "scratch.#=1, # = AUTO | 0", "3 | 1", "orders.#=auto | 1"})
     void threeNodesNeedCopiesOfWhateverIsNew(String rules, int exit) {
         nodes(List.of("a", "b", "c"), "wss", SECURED, "mpreg.queue.replicas:" + rules);
-        replies.addAll(List.of(items(SAFE), "{'takeover':[]}", NONE, NONE));
+        applications(items(SAFE), "{}");
+        replies.addAll(List.of("{'takeover':[]}", NONE, NONE));
 
         assertThat(checkWithoutTls().exit()).isEqualTo(exit);
     }
@@ -89,9 +98,14 @@ class ProductionCheckTest extends ScriptedNode {
     @Test
     void aPairIsToldWhatHasOneCopyAndWhyItCannotTakeOver() {
         nodes(List.of("a", "b"), "wss", SECURED, "mpreg.cluster.witness:jdbc/shop");
-        replies.add(items(SAFE));
+        applications(items(SAFE), "{'scratch':{'durability':'MEMORY'}}");
         replies.add("{'takeover':[{'possible':true},{'possible':false,'reason':'no database'}]}");
-        replies.add(items("{'queue':'orders'}", "{'queue':'mail'}", "{'queue':'mpreg.parked.x'}"));
+        replies.add(
+                items(
+                        "{'queue':'orders'}",
+                        "{'queue':'mail'}",
+                        "{'queue':'scratch'}",
+                        "{'queue':'mpreg.parked.x'}"));
         replies.add(items("{'queues':['orders']}"));
 
         assertThat(checkWithoutTls().out().lines().skip(1))
@@ -103,10 +117,35 @@ class ProductionCheckTest extends ScriptedNode {
     @Test
     void theDefaultsOfDevAreFoundWithoutAnApplication() {
         nodes(List.of("a"), "wss", SECURED, "mpreg.queue.ack-timeout:1h','source':'profile dev");
-        replies.add(NONE);
+        applications(NONE, "{}");
 
         assertThat(run("--json", "check", "--production", "--accept", "tls, vote").out())
                 .contains("no application has reported", "\"findings\":[{\"need\":\"dev\"");
+    }
+
+    @Test
+    void aQueueThatKeepsTheTimeoutOfDevIsNamed() {
+        nodes(List.of("a"), "wss", SECURED);
+        applications(
+                items(SAFE), "{'old':{'ackTimeout':'1h'},'slow':{'ackTimeout':'2h'},'new':{}}");
+
+        assertThat(checkWithoutTls().out().lines().skip(1))
+                .singleElement(STRING)
+                .startsWith("dev: the ackTimeout of old is ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a, EMBEDDED, MPREG OK",
+        "a b c, EMBEDDED, outbox: the database of shop is embedded",
+        "a, UNUSABLE, outbox: the outbox of shop cannot use its database"
+    })
+    void anOutboxNeedsADatabaseThatAllServersCanUse(String ids, String database, String line) {
+        nodes(List.of(ids.split(" ", -1)), "wss", SECURED, "mpreg.queue.replicas:auto");
+        applications(items(SAFE.replace("SERVER", database)), "{}");
+        replies.addAll(List.of("{'takeover':[]}", NONE, NONE));
+
+        assertThat(checkWithoutTls().out().lines()).last(STRING).startsWith(line);
     }
 
     @Test

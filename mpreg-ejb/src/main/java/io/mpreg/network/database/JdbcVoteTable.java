@@ -2,6 +2,7 @@ package io.mpreg.network.database;
 
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.witness.VoteTable;
+import io.mpreg.wire.JdbcUrls;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -11,7 +12,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +37,6 @@ public final class JdbcVoteTable implements VoteTable, AutoCloseable {
             "UPDATE MPREG_VOTE SET TURN = ?, HOLDER = ? WHERE ID = ? AND TURN < ?";
     private static final String UPDATE_NOTHING = "UPDATE MPREG_VOTE SET TURN = 0 WHERE ID = '-'";
     private static final String DELETE = "DELETE FROM MPREG_VOTE WHERE ID = ?";
-    private static final Pattern EMBEDDED =
-            Pattern.compile(
-                    "(?i)jdbc:(h2:(?!tcp:|ssl:)|derby:(?!//)|hsqldb:(?!hsql|http)|sqlite:)");
 
     /** The silence after which the driver gives up a connection, and so frees its thread. */
     private static final Duration SILENCE = Duration.ofSeconds(30);
@@ -97,7 +94,7 @@ public final class JdbcVoteTable implements VoteTable, AutoCloseable {
         if (connection.equals(writable)) {
             return;
         }
-        if (EMBEDDED.matcher(String.valueOf(connection.getMetaData().getURL())).lookingAt()) {
+        if (JdbcUrls.isEmbedded(connection.getMetaData().getURL())) {
             throw errors.embedded();
         }
         if (connection.getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED) {

@@ -9,6 +9,7 @@ import io.mpreg.api.monitor.MonitorReading;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.monitor.ApplicationReports;
 import io.mpreg.wire.monitor.ApplicationSetup;
+import io.mpreg.wire.monitor.ApplicationSetup.OutboxDatabase;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.OutboxState;
 import io.mpreg.wire.monitor.ReceiverReport;
@@ -123,12 +124,12 @@ class RestApplicationsTest extends RestFixture {
                         Optional.of(MonitorReading.healthy()),
                         Optional.empty(),
                         Optional.of(List.of()),
-                        Optional.of(new ApplicationSetup("0.4", true, false))));
+                        Optional.of(new ApplicationSetup("0.4", OutboxDatabase.EMBEDDED, false))));
 
         assertThat(only("/applications"))
                 .containsEntry("node", "b")
                 .containsEntry("edition", "0.4")
-                .containsEntry("outbox", true)
+                .containsEntry("outbox", "EMBEDDED")
                 .containsEntry("dev", false);
         pass(31_000);
         assertThat(get("/applications").rows("items")).isEmpty();

@@ -469,7 +469,7 @@ public class MpregExtension implements Extension {
             monitors.start(manager, node, gate);
             serving = true;
             if (node.host().listsReceivers()) {
-                node.receivers().describe(node.application().settings().setup());
+                node.receivers().describe(transactions::setup);
                 node.receivers()
                         .start(
                                 node.application().name(),

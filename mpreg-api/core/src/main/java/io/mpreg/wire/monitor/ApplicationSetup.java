@@ -6,11 +6,21 @@ import io.mpreg.api.MpregRequestException;
  * The settings of an application that decide whether it is fit for production.
  *
  * @param edition such as {@code 0.5}
- * @param outbox whether it has an outbox
  * @param dev whether it runs in the profile {@code dev}
  */
-public record ApplicationSetup(String edition, boolean outbox, boolean dev) {
+public record ApplicationSetup(String edition, OutboxDatabase outbox, boolean dev) {
     private static final int MAX_EDITION = 20;
+
+    /** The database of an application's outbox. */
+    public enum OutboxDatabase {
+        /** The application names none. */
+        NONE,
+        /** It has not been reached, lacks the tables, or takes no part in JTA transactions. */
+        UNUSABLE,
+        /** It is in the application's JVM, where other servers cannot see it. */
+        EMBEDDED,
+        SERVER
+    }
 
     public ApplicationSetup {
         if (edition.length() > MAX_EDITION) {

@@ -3,6 +3,9 @@ package io.mpreg.cli.command;
 import io.mpreg.cli.connection.RestClient;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Row;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.monitor.ApplicationSetup.OutboxDatabase;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -53,6 +56,10 @@ final class ProductionCheck {
     private final SortedMap<String, Map<String, Row>> nodes = new TreeMap<>();
 
     private final List<Row> applications;
+
+    /** The section of the definitions that has the queues. */
+    private final Row queues;
+
     private final List<Finding> findings = new ArrayList<>();
 
     /**
@@ -75,6 +82,11 @@ final class ProductionCheck {
             nodes.put(member.text("node"), keys);
         }
         applications = all("applications");
+        String file = rest.get("definitions", Row.of("sections", "queues")).text("file");
+        queues =
+                Json.message(file.getBytes(StandardCharsets.UTF_8)) instanceof Map<?, ?> sections
+                        ? new Row(sections).row("queues")
+                        : Row.of();
         checkSecurity(members);
         if (nodes.size() > 1) {
             checkFailover(rest.get("cluster/registry"));
@@ -147,10 +159,13 @@ final class ProductionCheck {
                 "Set mpreg.queue.replicas=auto, or end its rules with #=auto");
         boolean hasWitness = !registry.rows("takeover").isEmpty();
         if (single.isEmpty() && (hasWitness || nodes.size() > 2)) {
+            // A queue in memory cannot have replicas, and is not meant to outlast its node.
+            Set<String> inMemory = Set.copyOf(queuesWith("durability", "MEMORY"));
             add(
                     Need.COPIES,
                     SingleCopies.names(all("queues"), all("replicas")).stream()
                             .filter(SingleCopies::isOfAnApplication)
+                            .filter(queue -> !inMemory.contains(queue))
                             .toList(),
                     "only one node holds %s",
                     "Wait until the copies are made; otherwise 'mpreg queue info' shows the obstacle, and 'mpreg queue configure QUEUE replicas=3' overrides a rule");
@@ -182,9 +197,21 @@ final class ProductionCheck {
     private void checkApplications() {
         add(
                 Need.OUTBOX,
-                applications(one -> !one.text("outbox").equals("true")),
+                withOutbox(OutboxDatabase.NONE),
                 "without an outbox, a crash can repeat the work of %s, or leave its messages undecided",
                 "Name its data source in mpreg.client.outbox");
+        add(
+                Need.OUTBOX,
+                withOutbox(OutboxDatabase.UNUSABLE),
+                "the outbox of %s cannot use its database yet",
+                "If that lasts, 'mpreg outbox ls' and the server's log have the cause");
+        if (nodes.size() > 1) {
+            add(
+                    Need.OUTBOX,
+                    withOutbox(OutboxDatabase.EMBEDDED),
+                    "the database of %s is embedded in its server, so another server cannot tell what is done",
+                    "Give all servers the same database server");
+        }
         add(
                 Need.EDITION,
                 applications(one -> OLD_EDITIONS.contains(one.text("edition"))),
@@ -198,6 +225,24 @@ final class ProductionCheck {
                         .toList(),
                 "the profile dev lets %s wait an hour for what hangs",
                 "Remove dev from mp.config.profile, and restart");
+        add(
+                Need.DEV,
+                queuesWith("ackTimeout", "1h"),
+                "the ackTimeout of %s is the hour that a queue keeps from the profile dev",
+                "Run 'mpreg queue configure QUEUE ackTimeout=30s', or with any other time");
+    }
+
+    private List<String> withOutbox(OutboxDatabase kind) {
+        return applications(one -> one.text("outbox").equals(kind.name()));
+    }
+
+    /** Returns the queues that have a setting with a value other than the node's default. */
+    private List<String> queuesWith(String setting, String value) {
+        return queues.fields().keySet().stream()
+                .map(String::valueOf)
+                .filter(queue -> queues.row(queue).text(setting).equals(value))
+                .sorted()
+                .toList();
     }
 
     private boolean hasDevDefaults(String node) {

@@ -10,7 +10,6 @@ import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.client.Credentials;
 import io.mpreg.client.RemoteOptions;
 import io.mpreg.wire.DurationText;
-import io.mpreg.wire.monitor.ApplicationSetup;
 import io.mpreg.wire.text.ListText;
 import io.mpreg.wire.text.MalformedTextException;
 import io.mpreg.wire.text.SavedText;
@@ -330,11 +329,5 @@ public record ApplicationSettings(
                 return false;
             }
         }
-    }
-
-    /** Returns what the node learns of these settings. */
-    public ApplicationSetup setup() {
-        return new ApplicationSetup(
-                edition.release().number(), transactions.outbox().isPresent(), dev);
     }
 }

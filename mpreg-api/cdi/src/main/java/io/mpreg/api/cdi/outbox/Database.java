@@ -3,6 +3,8 @@ package io.mpreg.api.cdi.outbox;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.node.ApplicationHost;
+import io.mpreg.wire.JdbcUrls;
+import io.mpreg.wire.monitor.ApplicationSetup.OutboxDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -42,6 +44,7 @@ final class Database {
     private volatile Dialect dialect = Dialect.OTHER;
     private volatile boolean outsideJta;
     private volatile boolean checked;
+    private volatile boolean embedded;
     private volatile int isolation;
 
     /** At a higher level, reads keep their locks, so that relays wait for senders and deadlock. */
@@ -89,6 +92,14 @@ final class Database {
             // The work that needs it reports that.
             return Optional.empty();
         }
+    }
+
+    /** Returns what the last check of the tables has found. */
+    OutboxDatabase kind() {
+        if (!checked) {
+            return OutboxDatabase.UNUSABLE;
+        }
+        return embedded ? OutboxDatabase.EMBEDDED : OutboxDatabase.SERVER;
     }
 
     Dialect dialect() {
@@ -276,6 +287,7 @@ final class Database {
         try (Connection connection = source.getConnection()) {
             connection.setAutoCommit(true);
             dialect = Dialect.of(connection);
+            embedded = JdbcUrls.isEmbedded(connection.getMetaData().getURL());
             isolation = connection.getTransactionIsolation();
             // InnoDB reads without locks, and a binary log of statements needs its level.
             lowersIsolation =

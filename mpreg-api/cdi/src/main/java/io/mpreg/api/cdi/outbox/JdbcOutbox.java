@@ -15,6 +15,7 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.MonitorLoop;
+import io.mpreg.wire.monitor.ApplicationSetup.OutboxDatabase;
 import io.mpreg.wire.transaction.OutboxOrder;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -138,6 +139,11 @@ public final class JdbcOutbox {
     /** Returns whether the database is known to be PostgreSQL. */
     public boolean isPostgresql() {
         return database.dialect() == Dialect.POSTGRESQL;
+    }
+
+    /** Returns what is known of the database, without a connection. */
+    public OutboxDatabase databaseKind() {
+        return database.kind();
     }
 
     public StepRows steps() {

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
@@ -15,6 +16,8 @@ import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.ThreadTransaction;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.wire.monitor.ApplicationSetup;
+import io.mpreg.wire.monitor.ApplicationSetup.OutboxDatabase;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.util.List;
@@ -128,6 +131,15 @@ public final class ApplicationTransactions {
 
     Optional<JdbcOutbox> outbox() {
         return parts().outbox();
+    }
+
+    /** Returns what the node learns of the application's settings and its outbox. */
+    public ApplicationSetup setup() {
+        ApplicationSettings settings = application().settings();
+        return new ApplicationSetup(
+                settings.edition().release().number(),
+                outbox().map(JdbcOutbox::databaseKind).orElse(OutboxDatabase.NONE),
+                settings.dev());
     }
 
     /** Starts the relay, and logs the start line. */

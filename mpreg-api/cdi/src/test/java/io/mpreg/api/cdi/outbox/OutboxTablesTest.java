@@ -12,6 +12,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.wire.monitor.ApplicationSetup.OutboxDatabase;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -37,6 +38,17 @@ class OutboxTablesTest extends OutboxFixture {
 
     OutboxTablesTest(String product) {
         super(product);
+    }
+
+    @Test
+    void theKindOfTheDatabaseIsKnownOnceTheRelayHasUsedIt() {
+        assertThat(database.kind()).isEqualTo(OutboxDatabase.UNUSABLE);
+        drain(relay);
+        assertThat(database.kind())
+                .isEqualTo(
+                        server.url.contains("://")
+                                ? OutboxDatabase.SERVER
+                                : OutboxDatabase.EMBEDDED);
     }
 
     @Test
