@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedDefaultsTest {
 
     /**
-     * The defaults that the reference shows differently, although a node without the key behaves as
-     * before.
+     * The defaults that the reference of 0.4.0 showed differently, although a node without the key
+     * behaves as before.
      */
     private static final Map<String, String> RESTATED =
             Map.ofEntries(
@@ -48,14 +48,16 @@ class ReleasedDefaultsTest {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(mpreg\\.[^`]+)` \\|([^|]*)\\|");
 
     @ParameterizedTest
-    @ValueSource(strings = "0.4.0")
+    @ValueSource(strings = {"0.4.0", "0.5.0"})
     void noDefaultHasChanged(String release) throws Exception {
         Map<String, String> released =
                 defaults(
                         Files.readString(
                                 Path.of("src/test/resources/released", release, "defaults.txt")));
         assertThat(released).hasSizeGreaterThan(200);
-        released.putAll(RESTATED);
+        if (release.equals("0.4.0")) {
+            released.putAll(RESTATED);
+        }
 
         Map<String, String> current =
                 defaults(String.join("\n", new KeyTables().regions().values()));
@@ -79,13 +81,13 @@ class ReleasedDefaultsTest {
         assertThat(Edition.read(key -> Optional.empty()).release().number()).isEqualTo("0.4");
         assertThat(Stream.of(EditionOption.values()).map(ReleasedDefaultsTest::releasedColumns))
                 .as(
-                        "the defaults in 0.2, 0.3 and 0.4; a new option adds a line with the behaviour of these releases")
+                        "the defaults in 0.2 to 0.5; a new option adds a line with the behaviour of these releases")
                 .hasSameElementsAs(
                         Files.readAllLines(Path.of("src/test/resources/released/editions.txt")));
     }
 
     private static String releasedColumns(EditionOption option) {
-        return Stream.of("0.2", "0.3", "0.4")
+        return Stream.of("0.2", "0.3", "0.4", "0.5")
                 .map(release -> Edition.of(release).value(option))
                 .collect(Collectors.joining(" ", option.key() + " ", ""));
     }

@@ -25,7 +25,8 @@ enum PublishedJar {
     EJB("engine.journal.JournalCommand", "engine\\.journal\\.JournalCommand"),
     CLI("cli.Main", "cli\\.Main");
 
-    private static final List<String> RELEASES = List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0");
+    private static final List<String> RELEASES =
+            List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0");
 
     private final String anyClass;
     private final String types;

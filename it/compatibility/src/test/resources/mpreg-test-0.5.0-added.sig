@@ -1,0 +1,1 @@
+io.mpreg.test.TestCluster method skip(java.time.Duration) public void
