@@ -16,6 +16,7 @@ import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Worker;
+import io.mpreg.engine.witness.SimulatedDatabase;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -57,6 +58,7 @@ public final class NodesOnFiles implements AutoCloseable {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final Path data;
     private final Duration clockOffset;
+    private Optional<SimulatedDatabase> witness = Optional.empty();
 
     public NodesOnFiles(Path data, Instant now) {
         this.data = data;
@@ -79,6 +81,19 @@ public final class NodesOnFiles implements AutoCloseable {
         clockLags.put(id, lag);
     }
 
+    /** Makes the nodes a and b that start afterwards a pair, and returns their witness. */
+    public SimulatedDatabase witness() {
+        SimulatedDatabase database = new SimulatedDatabase(1, network.time());
+        witness = Optional.of(database);
+        set("mpreg.cluster.witness", "jdbc/lab");
+        network.seeds("a", "b");
+        return database;
+    }
+
+    public SimulatedNetwork network() {
+        return network;
+    }
+
     void start(String id) {
         start(new NodeIdentity(id, "lab"), id, true);
     }
@@ -99,9 +114,13 @@ public final class NodesOnFiles implements AutoCloseable {
                 new Platform(
                         simulated.clock(), simulated.timers(), simulated.workers(), this::thread);
         LocalNode node =
-                clustered
-                        ? LocalNode.start(settings, platform, group)
-                        : LocalNode.start(settings, platform);
+                new LocalNode(
+                        settings,
+                        platform,
+                        Optional.empty(),
+                        clustered ? Optional.of(group) : Optional.empty(),
+                        witness.map(
+                                database -> database.table(identity.node(), platform.timers())));
         nodes.put(identity.node(), node);
         // A restore blocks its worker, which therefore cannot be the thread that advances the time.
         Platform threaded =

@@ -6,7 +6,10 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.lock.LockSpec;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Dedupe;
@@ -134,6 +137,13 @@ final class DataRecorder {
         all.put("message-move", IncidentRecorder::messageMove);
         all.put("queue-sealed", archive -> IncidentRecorder.queueMove(archive, "SEALED"));
         all.put("queue-arrived", archive -> IncidentRecorder.queueMove(archive, "ARRIVED"));
+        all.put("receivers-node", archive -> ReceiverRecorder.record(NODE, archive));
+        all.put("receivers-cluster", archive -> ReceiverRecorder.record(CLUSTER, archive));
+        all.put("sagas-node", archive -> SagaRecorder.record(NODE, archive));
+        all.put("sagas-cluster", archive -> SagaRecorder.record(CLUSTER, archive));
+        all.put("pair", OutageRecorder::pair);
+        all.put("merge", OutageRecorder::merge);
+        all.put("forgotten", OutageRecorder::forgotten);
         for (Map.Entry<String, Recording> one : all.entrySet()) {
             Path archive = target.resolve(one.getKey() + ".zip");
             if (Files.notExists(archive)) {
@@ -157,13 +167,17 @@ final class DataRecorder {
     /** Starts secured nodes with the configuration of the recording. */
     static NodesOnFiles start(Path data, List<String> ids, Instant now) {
         NodesOnFiles nodes = secured(data, now);
+        start(nodes, ids);
+        return nodes;
+    }
+
+    static void start(NodesOnFiles nodes, List<String> ids) {
         if (ids.equals(NODE)) {
             nodes.start(new NodeIdentity("a", "lab"), "a", false);
         } else {
             nodes.set("mpreg.queue.replicas", "3");
             nodes.startAll(ids);
         }
-        return nodes;
     }
 
     /** Returns secured nodes, of which none has started. */
@@ -183,9 +197,21 @@ final class DataRecorder {
     }
 
     static MpregClient user(NodesOnFiles nodes, String node, String name) {
+        return user(nodes, node, name, "shop", Codecs.plain());
+    }
+
+    /** Returns ann's client in an application of edition 0.5. */
+    static MpregClient newest(NodesOnFiles nodes, String node, String application) {
+        var codec =
+                Codecs.inEdition(new ApplicationCodec.Unbound(Codecs.plain()), Edition.of("0.5"));
+        return user(nodes, node, "ann", application, codec);
+    }
+
+    static MpregClient user(
+            NodesOnFiles nodes, String node, String name, String application, ValueCodec codec) {
         return nodes.node(node)
                 .as(new Identity(name, Set.of("mpreg-client")))
-                .client("shop", Codecs.plain());
+                .client(application, codec);
     }
 
     static Publication guaranteed(String topic, String payload) {

@@ -204,7 +204,7 @@ final class IncidentRecorder {
         }
     }
 
-    private static void awaitStored(NodesOnFiles nodes, Path data, String text) throws IOException {
+    static void awaitStored(NodesOnFiles nodes, Path data, String text) throws IOException {
         for (int millis = 0; !DataRecorder.hasStored(data, text); millis++) {
             assertThat(millis).as(text).isLessThan(10_000);
             nodes.idle(Duration.ofMillis(1));

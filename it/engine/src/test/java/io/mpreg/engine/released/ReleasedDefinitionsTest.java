@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * regenerate an archive.
  */
 @ParameterizedClass
-@ValueSource(strings = {"0.4.0/node", "0.4.0/cluster"})
+@ValueSource(strings = {"0.4.0/node", "0.4.0/cluster", "0.5.0/node", "0.5.0/cluster"})
 @Tag("slow")
 class ReleasedDefinitionsTest extends OpenedArchive {
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * node. Never regenerate an archive.
  */
 @ParameterizedClass
-@ValueSource(strings = "0.4.0/deposits")
+@ValueSource(strings = {"0.4.0/deposits", "0.5.0/deposits"})
 @Tag("slow")
 class ReleasedDepositsTest extends OpenedArchive {
 

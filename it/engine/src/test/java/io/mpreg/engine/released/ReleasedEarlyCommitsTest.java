@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Never regenerate an archive.
  */
 @ParameterizedClass
-@ValueSource(strings = "0.4.0/early-commits")
+@ValueSource(strings = {"0.4.0/early-commits", "0.5.0/early-commits"})
 @Tag("slow")
 class ReleasedEarlyCommitsTest extends OpenedArchive {
 

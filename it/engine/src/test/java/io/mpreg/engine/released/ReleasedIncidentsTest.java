@@ -24,7 +24,7 @@ class ReleasedIncidentsTest {
 
     @Nested
     @ParameterizedClass
-    @ValueSource(strings = "0.4.0/poisoned-node")
+    @ValueSource(strings = {"0.4.0/poisoned-node", "0.5.0/poisoned-node"})
     class Poison extends OpenedArchive {
 
         Poison(String name) {
@@ -52,7 +52,7 @@ class ReleasedIncidentsTest {
 
     @Nested
     @ParameterizedClass
-    @ValueSource(strings = "0.4.0/old-copies")
+    @ValueSource(strings = {"0.4.0/old-copies", "0.5.0/old-copies"})
     class OldCopies extends OpenedArchive {
 
         OldCopies(String name) {
@@ -72,7 +72,7 @@ class ReleasedIncidentsTest {
 
     @Nested
     @ParameterizedClass
-    @ValueSource(strings = "0.4.0/workflow-move")
+    @ValueSource(strings = {"0.4.0/workflow-move", "0.5.0/workflow-move"})
     class Move extends OpenedArchive {
 
         Move(String name) {
@@ -97,7 +97,7 @@ class ReleasedIncidentsTest {
 
     @Nested
     @ParameterizedClass
-    @ValueSource(strings = "0.4.0/workflow-shift")
+    @ValueSource(strings = {"0.4.0/workflow-shift", "0.5.0/workflow-shift"})
     class Shift extends OpenedArchive {
 
         Shift(String name) {
@@ -117,7 +117,13 @@ class ReleasedIncidentsTest {
 
     @Nested
     @ParameterizedClass
-    @ValueSource(strings = {"0.4.0/queue-sealed", "0.4.0/queue-arrived"})
+    @ValueSource(
+            strings = {
+                "0.4.0/queue-sealed",
+                "0.4.0/queue-arrived",
+                "0.5.0/queue-sealed",
+                "0.5.0/queue-arrived"
+            })
     class QueueMove extends OpenedArchive {
 
         QueueMove(String name) {
@@ -134,7 +140,7 @@ class ReleasedIncidentsTest {
 
     @Nested
     @ParameterizedClass
-    @ValueSource(strings = "0.4.0/message-move")
+    @ValueSource(strings = {"0.4.0/message-move", "0.5.0/message-move"})
     class MessageMove extends OpenedArchive {
 
         MessageMove(String name) {
@@ -152,7 +158,7 @@ class ReleasedIncidentsTest {
 
     @Nested
     @ParameterizedClass
-    @ValueSource(strings = "0.4.0/damaged-stores")
+    @ValueSource(strings = {"0.4.0/damaged-stores", "0.5.0/damaged-stores"})
     class DamagedStores extends OpenedArchive {
 
         DamagedStores(String name) {
@@ -176,7 +182,7 @@ class ReleasedIncidentsTest {
 
     @Nested
     @ParameterizedClass
-    @ValueSource(strings = "0.4.0/provisional")
+    @ValueSource(strings = {"0.4.0/provisional", "0.5.0/provisional"})
     class Provisional extends OpenedArchive {
 
         Provisional(String name) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The deposit of {@link DepositRecorder#large} is read whole. Never regenerate an archive. */
 @ParameterizedClass
-@ValueSource(strings = "0.4.0/large-deposit")
+@ValueSource(strings = {"0.4.0/large-deposit", "0.5.0/large-deposit"})
 @Tag("slow")
 class ReleasedLargeDepositTest extends OpenedArchive {
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedLinksTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.3.0", "0.4.0"})
+    @ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0"})
     void linkQueuesHeldArrivalsArrivedIdsAndRemoteNamesSurvive(String release, @TempDir Path data)
             throws IOException {
         Archives.unpack("/released/" + release + "/federation.zip", List.of("a", "b"), data);

@@ -12,7 +12,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes go on from the states of {@link RareStateRecorder}. Never regenerate an archive. */
 @ParameterizedClass
-@ValueSource(strings = {"0.4.0/rare-states-node", "0.4.0/rare-states-cluster"})
+@ValueSource(
+        strings = {
+            "0.4.0/rare-states-node",
+            "0.4.0/rare-states-cluster",
+            "0.5.0/rare-states-node",
+            "0.5.0/rare-states-cluster"
+        })
 @Tag("slow")
 class ReleasedRareStatesTest extends OpenedArchive {
 

@@ -54,7 +54,15 @@ import org.junit.jupiter.params.provider.ValueSource;
  * state and author, and goes on working. Never regenerate an archive.
  */
 @ParameterizedClass
-@ValueSource(strings = {"0.3.0/node", "0.3.0/cluster", "0.4.0/node", "0.4.0/cluster"})
+@ValueSource(
+        strings = {
+            "0.3.0/node",
+            "0.3.0/cluster",
+            "0.4.0/node",
+            "0.4.0/cluster",
+            "0.5.0/node",
+            "0.5.0/cluster"
+        })
 @Tag("slow")
 class ReleasedStorageTest extends OpenedArchive {
 

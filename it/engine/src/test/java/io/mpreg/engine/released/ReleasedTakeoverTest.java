@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The workflow of {@link SignalRecorder#takeover} goes on. Never regenerate an archive. */
 @ParameterizedClass
-@ValueSource(strings = "0.4.0/takeover-node")
+@ValueSource(strings = {"0.4.0/takeover-node", "0.5.0/takeover-node"})
 @Tag("slow")
 class ReleasedTakeoverTest extends OpenedArchive {
 

@@ -57,7 +57,7 @@ class ReleasedSubscriptionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "0.4.0")
+    @ValueSource(strings = {"0.4.0", "0.5.0"})
     void eachBeanContinuesItsSubscription(String release, @TempDir Path data) throws Exception {
         Path archive = Path.of("src/test/resources/released", release, "subscriptions.zip");
         try (FileSystem zip = FileSystems.newFileSystem(archive)) {
