@@ -232,14 +232,19 @@ class OutgoingTest extends ChannelCase {
         Upstream emitter = new Upstream(channels.outgoing(ChannelConfig.of(name)));
         CompletableFuture<Void> first = emitter.send(1);
         CompletableFuture<Void> second = emitter.send(2);
+        CompletableFuture<Void> third = emitter.send(3);
         sends.take();
-        sends.take().answer().complete("receipt");
+        Send confirmed = sends.take();
+        // Once the channel sends the next one, it listens for that answer.
+        sends.take();
+        confirmed.answer().complete("receipt");
 
         channels.stop(Duration.ZERO);
 
         assertRejected(first, ErrorCode.UNAVAILABLE, "has ended");
+        assertRejected(third, ErrorCode.UNAVAILABLE, "has ended");
         second.get();
         assertThat(emitter.cancelled).isTrue();
-        assertRejected(emitter.send(3), ErrorCode.UNAVAILABLE, "has ended");
+        assertRejected(emitter.send(4), ErrorCode.UNAVAILABLE, "has ended");
     }
 }
