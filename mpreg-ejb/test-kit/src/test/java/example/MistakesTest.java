@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregTimeoutException;
+import io.mpreg.api.Sender;
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.queue.DeadLetter;
@@ -11,8 +12,13 @@ import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.rpc.MpregFunction;
+import io.mpreg.api.topic.MpregSubscribe;
+import io.mpreg.api.topic.MpregTopic;
+import io.mpreg.api.topic.SharedSubscription;
+import io.mpreg.api.topic.SubscriptionOptions;
 import io.mpreg.test.TestNode;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
@@ -135,6 +141,38 @@ class MistakesTest {
         }
         assertOneWarning(
                 "queue 'packing' is bound to topic 'orders.placed'", "AT_LEAST_ONCE", "all = true");
+    }
+
+    @Singleton
+    public static class Bookings {
+        @Inject
+        @MpregTopic("stays")
+        Sender<String> stays;
+
+        @MpregSubscribe("stays")
+        @SubscriptionOptions(durable = "notices", persistent = true)
+        @SharedSubscription
+        public void notice(String stay) {}
+
+        @MpregFunction(value = "clean", topics = "stays")
+        public void clean(String stay) {}
+    }
+
+    @Test
+    void aDurableMethodSaysOnceThatAPlainPublicationHasNoTransaction() {
+        try (TestNode node =
+                TestNode.start(Map.of("mpreg.client.compatibility", "0.5"), Bookings.class)) {
+            node.bean(Bookings.class).stays.send("guaranteed");
+            node.client().rpc().call("clean", "direct");
+            node.settle();
+            assertThat(warnings).noneMatch(line -> line.contains("plain publication"));
+
+            node.client().topics().publish("stays", "plain");
+            node.client().topics().publish("stays", "plain again");
+            node.settle();
+        }
+        assertOneWarning("Bookings.notice", "without a transaction", "Sender");
+        assertOneWarning("function 'clean'", "without a transaction", "Sender");
     }
 
     @Test

@@ -1,9 +1,11 @@
 package example.readme;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.Sender;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregQueue;
+import io.mpreg.api.topic.Publication;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -28,6 +30,7 @@ public class Orders {
     @MpregConsumer(queue = "invoices") // commits once for each order, on any node
     public void bill(Order order) {
         database.persist(new Invoice(order));
-        mpreg.topics().publish("orders.billed", order); // follows the commit
+        Publication billed = Publication.on("orders.billed").payload(order);
+        mpreg.topics().publish(billed.guarantee(Guarantee.AT_LEAST_ONCE)); // in the same commit
     }
 }

@@ -3,6 +3,8 @@ package example.readme;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.test.ClusterNode;
 import io.mpreg.test.TestCluster;
 import jakarta.inject.Singleton;
@@ -54,6 +56,8 @@ class ReadmeTest {
 
         try (TestCluster cluster = TestCluster.start(1, keys, Orders.class, Books.class)) {
             ClusterNode node = cluster.node("a");
+            node.client().queues().create(QueueSpec.named("billed"));
+            node.client().queues().bind(QueueBinding.of("billed", "orders.billed"));
             node.bean(Orders.class).place(Order.of(1));
             cluster.settle();
             assertThatThrownBy(() -> node.bean(Orders.class).place(Order.of(1)))
@@ -68,6 +72,7 @@ class ReadmeTest {
             cluster.advance(Duration.ofMinutes(1));
 
             assertThat(node.bean(Books.class).billed()).containsExactlyInAnyOrder(1, 2);
+            assertThat(node.client().queues().browse("billed", 9)).hasSize(2);
         }
     }
 }

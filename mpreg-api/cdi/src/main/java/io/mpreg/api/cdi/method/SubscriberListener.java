@@ -32,6 +32,10 @@ record SubscriberListener(
 
     @Override
     public void onMessage(Message<Object> message) throws Exception {
+        // Nobody can give the node's own events a guarantee.
+        if (spec.shared() && !message.topic().startsWith("mpreg.")) {
+            method.transaction().warnOfPlainPublication();
+        }
         deliver(message, () -> begin(arguments(message)));
     }
 

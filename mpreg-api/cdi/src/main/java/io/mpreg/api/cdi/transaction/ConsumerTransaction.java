@@ -45,6 +45,7 @@ public final class ConsumerTransaction {
     private final boolean leavesThread;
     private final InboxShare.Calls calls = new InboxShare.Calls();
     private final AtomicBoolean limitIsKnown = new AtomicBoolean();
+    private final AtomicBoolean plainIsKnown = new AtomicBoolean();
     private volatile Optional<String> apart;
 
     public ConsumerTransaction(
@@ -119,6 +120,16 @@ public final class ConsumerTransaction {
     /** Returns whether the method is to be called through {@link #run}. */
     public boolean applies() {
         return isJoining() && apart.isEmpty() && transactions.findJta() != null;
+    }
+
+    /** Says once that a plain publication has called the method without this transaction. */
+    public void warnOfPlainPublication() {
+        if (!plainIsKnown.get() && applies() && !plainIsKnown.getAndSet(true)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} has got a plain publication, for which it runs at most once, without a transaction or retries. To have them, publish with a Sender or the guarantee AT_LEAST_ONCE",
+                    name);
+        }
     }
 
     /**

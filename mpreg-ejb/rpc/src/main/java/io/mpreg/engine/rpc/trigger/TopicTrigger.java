@@ -6,6 +6,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.spi.Advice;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.pubsub.spi.MessageWeight;
@@ -41,6 +42,7 @@ final class TopicTrigger implements StoringListener {
     private final TriggerCall call;
     private final int maxRunning;
     private final boolean prompt;
+    private volatile boolean warnsOfPlain;
 
     // Guarded by this.
     private final ArrayDeque<UnifiedMessage> waiting = new ArrayDeque<>();
@@ -49,8 +51,13 @@ final class TopicTrigger implements StoringListener {
 
     private boolean closed;
 
-    /** Creates a trigger that is not yet subscribed. */
-    TopicTrigger(TopicTriggers triggers, TriggerCall call) {
+    /**
+     * Creates a trigger that is not yet subscribed.
+     *
+     * @param retries whether a guaranteed message would be tried again if the function fails
+     */
+    TopicTrigger(TopicTriggers triggers, TriggerCall call, boolean retries) {
+        this.warnsOfPlain = retries;
         this.triggers = triggers;
         this.host = triggers.host;
         this.call = call;
@@ -137,6 +144,14 @@ final class TopicTrigger implements StoringListener {
     }
 
     private void call(UnifiedMessage message) {
+        // Nobody can give the node's own events a guarantee.
+        if (warnsOfPlain && !message.topic().isControl()) {
+            warnsOfPlain = false;
+            Advice.warn(
+                    "function '"
+                            + call.descriptor.name()
+                            + "' has got a plain publication, for which it runs at most once, without a transaction or retries. To have them, publish with a Sender or the guarantee AT_LEAST_ONCE");
+        }
         CompletableFuture<RpcResult> result;
         try {
             result =

@@ -252,7 +252,7 @@ public final class TopicTriggers {
             return excluded(descriptor);
         }
         TriggerCall call = new TriggerCall(this, descriptor, owner.caller());
-        TopicTrigger trigger = new TopicTrigger(this, call);
+        TopicTrigger trigger = new TopicTrigger(this, call, retries);
         if (subscribes) {
             trigger.subscribed(subscribe(call, trigger));
         }
