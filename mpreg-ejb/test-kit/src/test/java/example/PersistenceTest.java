@@ -13,7 +13,10 @@ import io.mpreg.test.MpregTest;
 import io.mpreg.test.TestCluster;
 import io.mpreg.test.TestNode;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.inject.Singleton;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.GeneratedValue;
@@ -25,7 +28,10 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -90,6 +96,10 @@ class PersistenceTest {
         long statements() {
             String sum = "SELECT SUM(EXECUTION_COUNT) FROM INFORMATION_SCHEMA.QUERY_STATISTICS";
             return ((Number) database.createNativeQuery(sum).getSingleResult()).longValue();
+        }
+
+        Object database() {
+            return database.createNativeQuery("SELECT DATABASE()").getSingleResult();
         }
 
         List<String> receipts() {
@@ -170,6 +180,42 @@ class PersistenceTest {
 
         assertThat(till.receipts()).filteredOn("billed time"::equals).hasSize(720);
         assertThat(till.statements()).isBetween(720L, Duration.ofDays(30).toSeconds() / 5);
+    }
+
+    @Singleton
+    static class OwnDatabase {
+        @Produces
+        @Singleton
+        @Named("jdbc/shop")
+        DataSource shop() {
+            JdbcDataSource own = new JdbcDataSource();
+            own.setURL("jdbc:h2:mem:own;DB_CLOSE_DELAY=-1");
+            return own;
+        }
+    }
+
+    @Test
+    @MpregTest(beans = OwnDatabase.class)
+    void aUnitFindsTheBeanOfItsDataSourceWithoutThePrefixOfTheName(Till till) {
+        assertThat(till.database()).isEqualTo("OWN");
+    }
+
+    @Test
+    void withoutH2TheMissingDatabaseIsNamedWithItsRemedy(TestNode withH2) {
+        withH2.close();
+        org.h2.Driver.unload();
+        try {
+            assertThatThrownBy(
+                            () ->
+                                    TestNode.start(
+                                                    Map.of("mpreg.client.compatibility", "0.5"),
+                                                    Till.class)
+                                            .close())
+                    .hasStackTraceContaining("@Named(\"jdbc/shop\")")
+                    .hasStackTraceContaining("add com.h2database:h2");
+        } finally {
+            org.h2.Driver.load();
+        }
     }
 
     @Test

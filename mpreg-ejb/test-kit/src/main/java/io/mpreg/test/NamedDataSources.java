@@ -7,6 +7,7 @@ import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Extension;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import javax.naming.NameNotFoundException;
@@ -30,25 +31,29 @@ final class NamedDataSources implements Extension {
     }
 
     Object lookUp(String name) throws NamingException {
-        Instance<DataSource> named =
-                Objects.requireNonNull(beans)
-                        .createInstance()
-                        .select(DataSource.class, NamedLiteral.of(name));
-        if (!named.isUnsatisfied()) {
-            return named.get();
+        // These prefixes tell WildFly and Open Liberty where to look, and name the same database.
+        String plain = name.replaceFirst("^java:(/|comp/env/|jboss/)", "");
+        for (String spelling : List.of(name, plain, "java:/" + plain)) {
+            Instance<DataSource> named =
+                    Objects.requireNonNull(beans)
+                            .createInstance()
+                            .select(DataSource.class, NamedLiteral.of(spelling));
+            if (!named.isUnsatisfied()) {
+                return named.get();
+            }
         }
         try {
             // A test may have its own provider of JNDI.
             return ApplicationHost.SERVER.dataSource(name);
         } catch (NamingException e) {
-            Optional<DataSource> inMemory = databases.named(name);
+            Optional<DataSource> inMemory = databases.named(plain);
             if (inMemory.isPresent()) {
                 return inMemory.get();
             }
             NamingException missing =
                     new NameNotFoundException(
                             "no bean of this test is a DataSource with @Named(\""
-                                    + name
+                                    + plain
                                     + "\"); for a database in memory, add com.h2database:h2 with the scope test");
             missing.setRootCause(e);
             throw missing;

@@ -31,9 +31,7 @@ final class TestDatabases implements AutoCloseable {
                 .noneMatch(driver -> driver.getClass().getName().equals("org.h2.Driver"))) {
             return Optional.empty();
         }
-        // These prefixes tell WildFly and Open Liberty where to look, and name the same database.
-        String plain = name.replaceFirst("^java:(/|comp/env/|jboss/)", "");
-        return Optional.of(byName.computeIfAbsent(plain, any -> new Database()).pool);
+        return Optional.of(byName.computeIfAbsent(name, any -> new Database()).pool);
     }
 
     @Override
