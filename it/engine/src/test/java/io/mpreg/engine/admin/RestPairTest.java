@@ -339,6 +339,21 @@ class RestPairTest extends RestFixture {
     }
 
     @Test
+    void aNodeThatHasLostItsKeyIsNotToldToWait() {
+        formPair();
+        nodes.witness(false);
+        nodes.leave("b");
+        launch("b");
+        until(() -> isReady("b"));
+        pass(30_000);
+        at = "b";
+
+        assertThat(send(503, "GET /safe-to-stop").text("detail"))
+                .contains("would pause", "mpreg.cluster.witness")
+                .doesNotContain("wait until");
+    }
+
+    @Test
     void theKeyIsRemovedInARollingRestart() {
         formPair();
         nodes.witness(false);

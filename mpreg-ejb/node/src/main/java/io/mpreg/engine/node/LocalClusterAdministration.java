@@ -166,10 +166,19 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
                                 + ", only "
                                 + others
                                 + " would be current; "
-                                + remedy(group.nodes(), states, "add nodes and forget them"));
+                                + remedy(group, states));
             }
         }
         return reasons;
+    }
+
+    private static String remedy(ReplicaGroup group, Map<String, State> states) {
+        boolean whole =
+                group.behind().isEmpty()
+                        && group.nodes().stream().allMatch(one -> states.get(one) == State.CURRENT);
+        return whole
+                ? "it needs all of them, so its queues would pause until the node is back. To end that, add a node, or restart a node that lacks mpreg.cluster.witness with it"
+                : remedy(group.nodes(), states, "add nodes and forget them");
     }
 
     private static String remedy(List<String> nodes, Map<String, State> states, String ifGone) {
