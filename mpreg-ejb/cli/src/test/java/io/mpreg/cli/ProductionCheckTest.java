@@ -149,6 +149,15 @@ class ProductionCheckTest extends ScriptedNode {
     }
 
     @Test
+    void anInstanceThatDiffersFromTheOthersIsNamedWithItsNode() {
+        nodes(List.of("a", "b", "c"), "wss", SECURED, "mpreg.queue.replicas:auto");
+        applications(items(SAFE, SAFE.replace("'SERVER'", "'NONE','node':'b'")), "{}");
+        replies.addAll(List.of("{'takeover':[]}", NONE, NONE));
+
+        assertThat(checkWithoutTls().out()).contains("repeat the work of shop on b,");
+    }
+
+    @Test
     void aNodeThatDoesNotAnswerLeavesTheVerdictUnknown() {
         replies.add(items("{'node':'a'}", "{'node':'b','state':'SILENT'}"));
 

@@ -17,6 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The comparison of a running cluster with the set-ups of {@code docs/how-to/production.md}. */
@@ -156,7 +157,8 @@ final class ProductionCheck {
                 Need.COPIES,
                 single,
                 "new queues and workflows of %s may have one copy",
-                "Set mpreg.queue.replicas=auto, or end its rules with #=auto");
+                (nodes.size() == 2 ? "Give both nodes mpreg.cluster.witness, or set" : "Set")
+                        + " mpreg.queue.replicas=auto, which in a list of rules is #=auto at its end");
         boolean hasWitness = !registry.rows("takeover").isEmpty();
         if (single.isEmpty() && (hasWitness || nodes.size() > 2)) {
             // A queue in memory cannot have replicas, and is not meant to outlast its node.
@@ -199,7 +201,7 @@ final class ProductionCheck {
                 Need.OUTBOX,
                 withOutbox(OutboxDatabase.NONE),
                 "without an outbox, a crash can repeat the work of %s, or leave its messages undecided",
-                "Name its data source in mpreg.client.outbox");
+                "Name its data source in mpreg.client.outbox of its microprofile-config.properties, and deploy it again");
         add(
                 Need.OUTBOX,
                 withOutbox(OutboxDatabase.UNUSABLE),
@@ -216,7 +218,7 @@ final class ProductionCheck {
                 Need.EDITION,
                 applications(one -> OLD_EDITIONS.contains(one.text("edition"))),
                 "an edition before 0.5 gives %s weaker transactions and retries",
-                "Read docs/reference/editions.md, and set mpreg.client.compatibility=0.5");
+                "Read docs/reference/editions.md, set mpreg.client.compatibility=0.5 in its microprofile-config.properties, and deploy it again");
         add(
                 Need.DEV,
                 Stream.concat(
@@ -264,10 +266,23 @@ final class ProductionCheck {
                 .toList();
     }
 
+    /**
+     * Returns the applications that pass a test, each with its node if another instance does not.
+     */
     private List<String> applications(Predicate<Row> test) {
+        Set<String> differing =
+                applications.stream()
+                        .filter(test.negate())
+                        .map(one -> one.text("application"))
+                        .collect(Collectors.toSet());
         return applications.stream()
                 .filter(test)
-                .map(one -> one.text("application"))
+                .map(
+                        one ->
+                                one.text("application")
+                                        + (differing.contains(one.text("application"))
+                                                ? " on " + one.text("node")
+                                                : ""))
                 .distinct()
                 .toList();
     }
