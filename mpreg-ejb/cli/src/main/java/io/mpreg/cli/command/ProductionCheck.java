@@ -230,8 +230,8 @@ final class ProductionCheck {
         add(
                 Need.DEV,
                 queuesWith("ackTimeout", "1h"),
-                "the ackTimeout of %s is the hour that a queue keeps from the profile dev",
-                "Run 'mpreg queue configure QUEUE ackTimeout=30s', or with any other time");
+                "the ackTimeout of %s is one hour, as in a queue that was created under the profile dev",
+                "Run 'mpreg queue configure QUEUE ackTimeout=30s'. If you have chosen the hour, make it 61m, or pass --accept dev");
     }
 
     private List<String> withOutbox(OutboxDatabase kind) {

@@ -177,7 +177,7 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
                 group.behind().isEmpty()
                         && group.nodes().stream().allMatch(one -> states.get(one) == State.CURRENT);
         return whole
-                ? "it needs all of them, so its queues would pause until the node is back. To end that, add a node, or restart a node that lacks mpreg.cluster.witness with it"
+                ? "it needs all of them, so its queues would pause until the node is back. For stops without a pause, add a node, or give both nodes mpreg.cluster.witness"
                 : remedy(group.nodes(), states, "add nodes and forget them");
     }
 
