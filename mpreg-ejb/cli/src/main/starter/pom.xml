@@ -150,8 +150,6 @@
                 <version>${liberty.version}</version>
               </runtimeArtifact>
               <serverName>shop</serverName>
-              <!-- Keeps the messages, database, keys and logs of development out of liberty:package. -->
-              <outputDirectory>${project.build.directory}/state</outputDirectory>
               <serverStartTimeout>180</serverStartTimeout>
               <skipInstallFeature>true</skipInstallFeature>
               <skipITs>true</skipITs>
@@ -199,7 +197,6 @@
                 <goals><goal>create</goal></goals>
                 <configuration>
                   <serverName>shop-test</serverName>
-                  <outputDirectory>${server.home}/usr/servers</outputDirectory>
                   <bootstrapProperties combine.self="override">
                     <http.port>9089</http.port>
                   </bootstrapProperties>
