@@ -125,13 +125,21 @@
                       <attribute name="skip"/>
                       <attribute name="more" default=""/>
                       <sequential>
-                        <exec executable="${project.basedir}/follow" failonerror="true">
+                        <exec executable="${project.basedir}/follow" resultproperty="exit.@{server}"
+                              output="${project.build.directory}/follow-@{server}.log">
                           <arg line="@{server} --ports 2148 --skip @{skip} @{more}"/>
                           <env key="MPREG_LOCAL_SERVER" file="${servers}/@{home}"/>
                           <env key="MAVEN_REPOSITORY" file="${settings.localRepository}"/>
                           <env key="MAVEN_OPTS" value=""/>
                           <env key="JAVA_TOOL_OPTIONS" value="${short-lived.argLine}"/>
                         </exec>
+                        <!-- The build hides the output of Ant, but not its failure. -->
+                        <loadfile property="end.@{server}" srcFile="${project.build.directory}/follow-@{server}.log">
+                          <filterchain><tailfilter lines="80"/></filterchain>
+                        </loadfile>
+                        <fail message="target/follow-@{server}.log ends with:${line.separator}${end.@{server}}">
+                          <condition><not><equals arg1="${exit.@{server}}" arg2="0"/></not></condition>
+                        </fail>
                       </sequential>
                     </macrodef>
                     <follow server="liberty" home="wlp" skip="6,10" more="--production"/>
