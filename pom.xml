@@ -6,7 +6,7 @@
 
   <groupId>io.mpreg</groupId>
   <artifactId>mpreg</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>MPREG</name>
   <description>RPC, topics, queues and cache over one topic space, for Open Liberty and WildFly</description>
@@ -51,7 +51,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time stamp makes archives reproducible. -->
     <!-- Move it with each release: Open Liberty keeps an unpacked module while its time stays. -->
-    <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-04T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Servers -->
     <liberty.version>26.0.0.3</liberty.version>

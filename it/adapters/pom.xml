@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.mpreg</groupId>
     <artifactId>mpreg-it</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>mpreg-adapters</artifactId>
   <name>MPREG :: Adapters on servers</name>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.mpreg</groupId>
     <artifactId>mpreg-engine-parent</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
     <relativePath>../parent/pom.xml</relativePath>
   </parent>
   <artifactId>mpreg-engine-core</artifactId>

@@ -119,7 +119,7 @@ export const ref: Readonly<{
 /**
  * @typedef {object} Options
  * @property {string} [client] the name of the application, for the node
- * @property {"0.2"|"0.3"|"0.4"|"0.5"} [compatibility] the release that the program was written for; "0.4" unless set. It sets the
+ * @property {"0.2"|"0.3"|"0.4"|"0.5"|"0.6"} [compatibility] the release that the program was written for; "0.4" unless set. It sets the
  *   defaults of the next nine options, see docs/reference/editions.md
  * @property {boolean} [namesYield] whether a persistent name stops refusing publishers after a day without a subscriber
  * @property {boolean} [oneEventEach] whether consecutive steps that wait for the same pattern need an event each
@@ -1185,7 +1185,7 @@ export type Options = {
      * the release that the program was written for; "0.4" unless set. It sets the
      * defaults of the next nine options, see docs/reference/editions.md
      */
-    compatibility?: "0.2" | "0.3" | "0.4" | "0.5";
+    compatibility?: "0.2" | "0.3" | "0.4" | "0.5" | "0.6";
     /**
      * whether a persistent name stops refusing publishers after a day without a subscriber
      */

@@ -50,18 +50,18 @@ const DRAIN_POLL_MS = 20;
 const ACK_RETRY_MS = 1000;
 /** The features of a node without which it would ignore an option. */
 const FEATURES = ["streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "unused", "signals", "workflowOptions", "retries"];
-const EDITIONS = ["0.2", "0.3", "0.4", "0.5"];
+const EDITIONS = ["0.2", "0.3", "0.4", "0.5", "0.6"];
 /** The options whose defaults depend on the edition, see docs/reference/editions.md. */
 const EDITION_OPTIONS = {
-  oneEventEach: [false, false, true, true],
-  strictIds: [false, false, true, true],
-  namesYield: [true, true, false, false],
-  stepTimeouts: [false, true, true, true],
-  typedReferences: [false, true, true, true],
-  longRetries: [false, false, false, true],
-  undoOnPurpose: [false, false, false, true],
-  keepResults: [false, false, false, true],
-  privateFunctions: [false, false, false, true],
+  oneEventEach: [false, false, true, true, true],
+  strictIds: [false, false, true, true, true],
+  namesYield: [true, true, false, false, false],
+  stepTimeouts: [false, true, true, true, true],
+  typedReferences: [false, true, true, true, true],
+  longRetries: [false, false, false, true, true],
+  undoOnPurpose: [false, false, false, true, true],
+  keepResults: [false, false, false, true, true],
+  privateFunctions: [false, false, false, true, true],
 };
 /** Operations that carry commands. */
 const WITH_COMMANDS = /^rpc\.(call|submit|explain)$/;
@@ -196,7 +196,7 @@ export function inOrder(...commands) {
 /**
  * @typedef {object} Options
  * @property {string} [client] the name of the application, for the node
- * @property {"0.2"|"0.3"|"0.4"|"0.5"} [compatibility] the release that the program was written for; "0.4" unless set. It sets the
+ * @property {"0.2"|"0.3"|"0.4"|"0.5"|"0.6"} [compatibility] the release that the program was written for; "0.4" unless set. It sets the
  *   defaults of the next nine options, see docs/reference/editions.md
  * @property {boolean} [namesYield] whether a persistent name stops refusing publishers after a day without a subscriber
  * @property {boolean} [oneEventEach] whether consecutive steps that wait for the same pattern need an event each

@@ -186,8 +186,8 @@ test("in edition 0.2 invoke passes references on", async () => {
 });
 
 test("an unknown edition or value is refused", async () => {
-  await assert.rejects(current().connect({ compatibility: "0.6" }), { code: "MPREG-2001", message: /'0.6'.*upgrade/ });
-  await assert.rejects(current().connect({ compatibility: "latest" }), { message: /0.2, 0.3, 0.4, 0.5$/ });
+  await assert.rejects(current().connect({ compatibility: "0.7" }), { code: "MPREG-2001", message: /'0.7'.*upgrade/ });
+  await assert.rejects(current().connect({ compatibility: "latest" }), { message: /0.2, 0.3, 0.4, 0.5, 0.6$/ });
   await assert.rejects(current().connect({ strictIds: "false" }), { details: { field: "strictIds" } });
 });
 

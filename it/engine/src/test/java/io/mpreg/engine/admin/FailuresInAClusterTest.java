@@ -15,11 +15,9 @@ import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.node.LoggedProblems;
-import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.queue.spi.ConsumerSharing;
 import io.mpreg.engine.time.VirtualTime;
 import java.time.Duration;
@@ -259,28 +257,6 @@ class FailuresInAClusterTest extends BackupFixture {
         send(200, "POST " + queue + "/dead-letters/redrive {}");
         pass(1_000);
         assertThat(attempts).containsExactly(1, 2, 1);
-    }
-
-    @Test
-    void anOlderOwnerRefusesLongRetriesAndIsNotAskedToPostpone() {
-        nodes = new SimulatedNodes(1, data).inMemory();
-        nodes.network().installRelease(ReleaseLevel.V0_4, "a");
-        nodes.start("a", "b").pass(2_000);
-        nodes.client("a").queues().send("q", 1);
-        assertThatThrownBy(() -> failAt("b"))
-                .hasMessageContainingAll("node 'a'", "mpreg.client.long-retries");
-
-        QueueClient queues = nodes.client("b").queues();
-        queues.<Integer>consume(
-                ConsumerSpec.of("q"),
-                Integer.class,
-                delivery -> {
-                    attempts.add(delivery.attempt());
-                    delivery.nack(Refusal.postpone(Duration.ofSeconds(40), "later"));
-                });
-        pass(60_000);
-        assertThat(attempts).containsExactly(1, 1);
-        assertThat(nodes.node("a").queues().gauges().get("q").unacknowledged()).isOne();
     }
 
     @Test

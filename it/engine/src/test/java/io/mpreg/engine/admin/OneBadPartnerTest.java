@@ -8,8 +8,6 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
-import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.queue.cluster.OwnerSteps;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,16 +126,5 @@ class OneBadPartnerTest extends BackupFixture {
         wipe("x");
         restore("{}");
         assertAllOfThePartnerArrive(COUNT);
-    }
-
-    @Test
-    void theGroupWaitsBesideAnOlderNode() {
-        nodes = new SimulatedNodes(1, data).inMemory();
-        nodes.network().installRelease(ReleaseLevel.V0_4, "b");
-        nodes.start("a", "b").pass(2_000);
-        create(1);
-        consume();
-        sendAll(0, 10_000, true);
-        assertThat(done.size()).isBetween(1, 4_999);
     }
 }

@@ -1,17 +1,11 @@
 package io.mpreg.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregRefusalException;
-import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
-import io.mpreg.api.rpc.RpcRequest;
-import io.mpreg.api.workflow.Decision;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.node.SimulatedNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -343,21 +337,6 @@ class WorkflowDecisionsTest extends RestFixture {
         nodes.kill("b");
         pass(30_000);
         assertThat(send(200, request + "}")).containsEntry("missing", List.of("b"));
-    }
-
-    @Test
-    void besideAnOlderNodeOnlyItsDecisionsAreTaken() {
-        nodes.close();
-        nodes = new SimulatedNodes(1, data.resolve("mixed")).inMemory();
-        nodes.network().installRelease(ReleaseLevel.V0_4, "b");
-        nodes.start("a", "b").pass(2_000);
-        String id = nodes.client("b").rpc().submit(RpcRequest.of(Command.of("pay", "gone")));
-        pass(500);
-        var rpc = nodes.client("a").rpc();
-
-        assertThatThrownBy(() -> rpc.decide(id, Decision.arguments("pay", 1)))
-                .hasMessageContainingAll("release level", "[b]");
-        assertThat(rpc.decide(id, Decision.skip("pay"))).isTrue();
     }
 
     @Test

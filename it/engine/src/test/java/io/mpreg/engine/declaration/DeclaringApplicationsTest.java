@@ -8,7 +8,6 @@ import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.spi.ApplicationDeclarer;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.registry.RegistrySteps;
 import io.mpreg.wire.name.ArchiveName;
 import java.util.List;
@@ -133,28 +132,6 @@ class DeclaringApplicationsTest {
         assertThat(hasOrphan()).isFalse();
 
         lab.pass(240_000);
-        assertThat(hasOrphan()).isTrue();
-    }
-
-    @Test
-    void aRunningInstanceIsStoredOnceTheLastNodeIsUpgraded() {
-        lab.network().installRelease(ReleaseLevel.PREVIOUS, "c");
-        start("a", "b", "c");
-        Runnable old = declare("b", "shop", "group q");
-        declare("a", "shop");
-        lab.pass(20_000);
-        assertThat(
-                        lab.node("a")
-                                .declarations()
-                                .receivers()
-                                .isDeclared(ReceiverKeys.ofGroup("q", "")))
-                .isFalse();
-        lab.stop("c");
-        lab.network().installRelease(ReleaseLevel.CURRENT, "c");
-        lab.start("c");
-        assertThat(hasOrphan()).isFalse();
-        old.run();
-        declare("b", "shop");
         assertThat(hasOrphan()).isTrue();
     }
 }

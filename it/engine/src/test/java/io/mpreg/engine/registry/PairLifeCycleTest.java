@@ -13,7 +13,6 @@ import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.replica.ReplicaGroup;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.node.ConfigKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -68,23 +67,6 @@ class PairLifeCycleTest {
         kill("b");
         begin();
         lab.start("b");
-        assertEitherMayFail();
-    }
-
-    @Test
-    void aRollingUpgradeBringsTheSeatWithTheReleaseLevel() {
-        lab.network().installRelease(ReleaseLevel.V0_4, "a", "b");
-        lab.form("a", "b");
-        begin();
-        lab.witness(true);
-        lab.network().installRelease(ReleaseLevel.V0_5, "a");
-        for (String id : List.of("a", "b")) {
-            restart(id);
-            assertThat(lab.status("a").voters()).containsExactly("a", "b");
-        }
-        lab.network().installRelease(ReleaseLevel.V0_5, "b");
-        restart("b");
-        assertVoters("a", "b", SEAT);
         assertEitherMayFail();
     }
 
@@ -289,17 +271,9 @@ class PairLifeCycleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "in the key",
-                "at the creation",
-                "later",
-                "by a second creation",
-                "perhaps, under 0.4.0"
-            })
+    @ValueSource(strings = {"in the key", "at the creation", "later", "by a second creation"})
     void aNumberOfReplicasStillNeedsItsMajority(String asked) {
-        boolean old = asked.endsWith("0.4.0");
-        lab.network().installRelease(old ? ReleaseLevel.V0_4 : ReleaseLevel.V0_5, "c");
+
         three(asked.equals("in the key") ? "orders=3, #=auto" : "auto");
         if (asked.equals("at the creation")) {
             lab.at("a").delete(QUEUE);

@@ -14,10 +14,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionWork;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.node.NodeDisks;
-import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.queue.cluster.OwnerSteps;
 import io.mpreg.engine.session.spi.SessionClient;
 import java.util.ArrayList;
@@ -206,43 +203,6 @@ class CommitsToNamesTest {
             lab.pass(1_000);
 
             assertThat(got.indexOf("last")).isEqualTo(3_000);
-        }
-    }
-
-    @Test
-    void besideAnOlderNodeOnlyTheMissingCopyIsRepeated() {
-        try (SimulatedNodes lab =
-                new SimulatedNodes(
-                        1,
-                        Map.of("mpreg.node.cluster", "lab", "mpreg.pubsub.durable-messages", "1"),
-                        new NodeDisks(NodeDisks.Queues.HEAP, 1 << 20, 1))) {
-            lab.network().installRelease(ReleaseLevel.V0_4, "c");
-            lab.start("a", "b", "c");
-            declare(lab.client("c"));
-            List<String> healthy = listen(lab.client("a"), AUDIT.durable("healthy"));
-            List<String> plain = listen(lab.client("b"), SubscriptionSpec.of("orders.#"));
-            var transactions = lab.client("a").transactions();
-            for (String text : List.of("1", "2")) {
-                transactions.execute(
-                        node.deferred.nextId(),
-                        new TransactionWork(List.of(order(text)), List.of()));
-                lab.pass(100);
-            }
-            List<DeferredOperation> rows = List.of(order("3"));
-            for (int i = 0; i < 3; i++) {
-                assertThat(transactions.deliver(rows).values())
-                        .singleElement()
-                        .satisfies(
-                                why -> assertThat(why.details()).containsEntry("uncertain", true));
-                lab.pass(1_000);
-            }
-
-            List<String> returned = listen(lab.client("c"), AUDIT);
-            lab.pass(10_000);
-            assertThat(transactions.deliver(rows)).isEmpty();
-            lab.pass(100);
-
-            assertThat(List.of(returned, healthy, plain)).containsOnly(List.of("1", "2", "3"));
         }
     }
 }

@@ -36,10 +36,17 @@ public enum Compatibility {
      *
      * @since 0.5
      */
-    V0_5("0.5");
+    V0_5("0.5"),
 
     /**
-     * The release that the application was written for, from {@code 0.2} to {@code 0.5}. It sets
+     * Edition 0.6.
+     *
+     * @since 0.6
+     */
+    V0_6("0.6");
+
+    /**
+     * The release that the application was written for, from {@code 0.2} to {@code 0.6}. It sets
      * the defaults of further keys. See {@code docs/reference/editions.md}. Default: {@code 0.4}.
      */
     public static final String KEY = "mpreg.client.compatibility";
@@ -59,7 +66,7 @@ public enum Compatibility {
      * @since 0.5
      */
     public static List<Compatibility> oldestFirst() {
-        return List.of(V0_2, V0_3, CURRENT, V0_5);
+        return List.of(V0_2, V0_3, CURRENT, V0_5, V0_6);
     }
 
     /**
@@ -90,7 +97,7 @@ public enum Compatibility {
         }
         throw MpregException.of(
                 ErrorCode.BAD_CONFIGURATION,
-                "%s is '%s', which %s write 0.2, 0.3, 0.4 or 0.5"
+                "%s is '%s', which %s write 0.2, 0.3, 0.4, 0.5 or 0.6"
                         .formatted(
                                 KEY,
                                 text,

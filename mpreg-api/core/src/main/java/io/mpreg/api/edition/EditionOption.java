@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * An option whose default depends on the edition. Each constant has its defaults in 0.2, 0.3, 0.4
- * and 0.5, and its {@link #key} sets it in any edition.
+ * An option whose default depends on the edition. Each constant has its defaults in 0.2, 0.3, 0.4,
+ * 0.5 and 0.6, and its {@link #key} sets it in any edition.
  *
  * <p><b>Threads.</b> Immutable.
  *
@@ -22,35 +22,35 @@ public enum EditionOption {
      * transaction, and consumers run in one. With {@code WARN} or {@code IGNORE}, only a {@code
      * Sender} waits.
      */
-    TRANSACTIONS(List.of("WARN", "JOIN", "IGNORE"), "WARN", "WARN", "WARN", "JOIN"),
+    TRANSACTIONS(List.of("WARN", "JOIN", "IGNORE"), "WARN", "WARN", "WARN", "JOIN", "JOIN"),
     /**
      * With {@code JOIN}, a function by topic and a shared persistent subscriber handle a guaranteed
      * message in a transaction with the inbox, as a consumer does. A step of a workflow and its
      * compensation have a transaction and a row. If false, only consumers and scheduled methods
      * have a transaction.
      */
-    DURABLE_TRANSACTIONS(false, false, false, true),
+    DURABLE_TRANSACTIONS(false, false, false, true, true),
     /**
      * The failures within a receiver's method that cost no attempt. With {@code OUTAGES}, the
      * receiver waits for an absent database, EJB or node. With {@code ALL}, a single message also
      * waits for the breaker of another bean or a full queue. With {@code NONE}, each failure costs
      * an attempt.
      */
-    FREE_FAILURES(List.of("OUTAGES", "ALL", "NONE"), "OUTAGES", "OUTAGES", "ALL", "NONE"),
+    FREE_FAILURES(List.of("OUTAGES", "ALL", "NONE"), "OUTAGES", "OUTAGES", "ALL", "NONE", "NONE"),
 
     /**
      * The sends of a failed try of {@code @Retry} are taken out of the caller's transaction if
      * another try or a fallback follows, with a warning. If false, they commit or roll back with
      * the try's rows.
      */
-    RETRY_WITHDRAWS(false, false, true, false),
+    RETRY_WITHDRAWS(false, false, true, false, false),
 
     /**
      * A failed message gets 20 tries, with pauses that grow over a day, unless its queue's {@code
      * maxRetries} was set. If false, it gets the queue's four tries in about 8 s, and a persistent
      * subscriber or function by topic gets one.
      */
-    LONG_RETRIES(false, false, false, true),
+    LONG_RETRIES(false, false, false, true, true),
 
     /**
      * Only a refusal, a cancellation, a deadline or an expired wait makes a workflow fail or undoes
@@ -58,13 +58,13 @@ public enum EditionOption {
      * then waits for an operator. If false, a step's last failure undoes its saga, and it has one
      * try by default. The starter's value counts.
      */
-    UNDO_ON_PURPOSE(false, false, false, true),
+    UNDO_ON_PURPOSE(false, false, false, true, true),
 
     /**
      * {@code Retry.on} also matches the causes of a function's exception. If false, it matches only
      * the exception itself. The provider's value counts.
      */
-    RETRY_CAUSES(false, false, false, true),
+    RETRY_CAUSES(false, false, false, true, true),
 
     /**
      * The persistent names, consumer groups and functions by topic of annotated methods and
@@ -72,41 +72,41 @@ public enum EditionOption {
      * is away, and become orphans when it runs without them. If false, they are treated like those
      * that code registers.
      */
-    DECLARED_RECEIVERS(false, false, false, true),
+    DECLARED_RECEIVERS(false, false, false, true, true),
 
     /**
      * The archives {@code shop-1.0.war} and {@code shop-1.1.war} are one application, {@code shop},
      * which takes over the durable names, outbox rows and rules of all its versions. If false, each
      * archive name is an application of its own.
      */
-    VERSIONLESS_NAME(false, false, false, true),
+    VERSIONLESS_NAME(false, false, false, true, true),
 
     /**
      * Receivers stay held while an observer of {@code Startup} polls or waits within a library,
      * unless it has sent to them. If false, they run after a second of that, because it may be
      * waiting for them.
      */
-    HOLD_WHILE_POLLING(false, false, false, true),
+    HOLD_WHILE_POLLING(false, false, false, true, true),
 
     /**
      * A signal that a consumer, subscriber, function or step sends without an id gets one from its
      * message, so a repeated call does not signal twice. If false, each such signal is a new one.
      */
-    SIGNAL_IDS(false, false, false, true),
+    SIGNAL_IDS(false, false, false, true, true),
 
     /**
      * A workflow's result stays for its whole time, by default a week unless it has succeeded, and
      * a kind without room for more is refused. If false, only the id and the state stay beyond
      * {@code mpreg.rpc.durable-results}, and a kind without room loses its oldest ids.
      */
-    KEEP_RESULTS(false, false, false, true),
+    KEEP_RESULTS(false, false, false, true, true),
 
     /**
      * A flow refuses a {@code field} whose name the codec cannot tell, and {@code GREATER} or
      * {@code LESS} for a field with a text format of its own. A flow that is never started is
      * logged as an error. If false, each of these is a warning.
      */
-    STRICT_FLOWS(false, false, false, true),
+    STRICT_FLOWS(false, false, false, true, true),
 
     /**
      * Mistakes that misdirect or lose messages are refused: receivers whose types cannot be told
@@ -114,142 +114,142 @@ public enum EditionOption {
      * never take effect. A result that a cache hit would change is not cached, and an {@code
      * Iterable} keeps its further members. If false, each of these is a warning.
      */
-    STRICT_CHECKS(false, false, false, true),
+    STRICT_CHECKS(false, false, false, true, true),
 
     /**
      * On a secured node, only the provider's own application may call a function, unless it is
      * exported or a rule allows the call. If false, every client may. The provider's value counts.
      */
-    PRIVATE_FUNCTIONS(false, false, false, true),
+    PRIVATE_FUNCTIONS(false, false, false, true, true),
 
     /**
      * The test kit injects {@code @PersistenceContext} and {@code @PersistenceUnit}. If false, they
      * stay null.
      */
-    TEST_PERSISTENCE(false, false, false, true),
+    TEST_PERSISTENCE(false, false, false, true, true),
 
     /**
      * A persistent name that has had no subscriber for a day becomes an orphan. If false, it
      * refuses guaranteed publications for as long as it is full.
      */
-    NAMES_YIELD(true, true, false, false),
+    NAMES_YIELD(true, true, false, false, false),
 
     /**
      * Consecutive steps of a workflow that wait for the same pattern need an event each. If false,
      * one event ends all their waits.
      */
-    ONE_EVENT_EACH(false, false, true, true),
+    ONE_EVENT_EACH(false, false, true, true, true),
 
     /**
      * A workflow with a chosen id is refused unless its node can rule out that an absent node has
      * the id. If false, it is refused only if that node is known to have it, so an id that is
      * submitted on both sides of a partition runs twice.
      */
-    STRICT_IDS(false, false, true, true),
+    STRICT_IDS(false, false, true, true, true),
 
     /**
      * A message that a JMS session rolls back waits for its queue's {@code backoff}, if you have
      * changed that. If false, it comes again at once, before later messages.
      */
-    ROLLBACK_BACKOFF(false, false, true, true),
+    ROLLBACK_BACKOFF(false, false, true, true, true),
 
     /**
      * A message that fails the Bean Validation of a consumer's parameter is a dead letter at once.
      * If false, it is retried first.
      */
-    VALIDATION_ABORTS(false, false, true, true),
+    VALIDATION_ABORTS(false, false, true, true, true),
 
     /**
      * A call whose argument fails the Bean Validation of a function's parameter is refused. If
      * false, it is a fault.
      */
-    VALIDATION_REFUSES(false, false, false, true),
+    VALIDATION_REFUSES(false, false, false, true, true),
 
     /**
      * Placeholders are also expanded in the free text of annotations, such as selectors, groups,
      * durable names and descriptions. If false, that text is taken literally.
      */
-    TEXT_PLACEHOLDERS(false, false, true, true),
+    TEXT_PLACEHOLDERS(false, false, true, true, true),
 
     /**
      * The profile {@code dev} gives the application longer time limits, and fresh cached results
      * after a reload.
      */
-    DEV_DEFAULTS(false, false, true, true),
+    DEV_DEFAULTS(false, false, true, true, true),
 
     /**
      * The test kit has JTA and runs {@code @Transactional}. If false, a test's sends take effect at
      * once.
      */
-    TEST_TRANSACTIONS(false, false, true, true),
+    TEST_TRANSACTIONS(false, false, true, true, true),
 
     /**
      * On the command line, {@code -} is the standard input or output for {@code call}, {@code
      * backup}, {@code restore} and {@code --file}. If false, it is a string for {@code call}, and
      * otherwise the name of a file.
      */
-    DASH_STREAMS(false, false, true, true),
+    DASH_STREAMS(false, false, true, true, true),
 
     /**
      * The command line refuses a retention such as {@code 6M}, an import with an empty {@code
      * --only}, and an empty path. If false, they mean minutes, all sections, and the working
      * folder.
      */
-    STRICT_COMMANDS(false, false, true, true),
+    STRICT_COMMANDS(false, false, true, true, true),
 
     /** An exception of a receiver fails a test of the kit, unless the test expects it. */
-    TEST_FAILURES(false, true, true, true),
+    TEST_FAILURES(false, true, true, true, true),
 
     /**
      * An undecodable message waits for another version of the application. If false, it is a dead
      * letter at once, and a persistent subscriber skips it.
      */
-    UNREADABLE_WAITS(false, true, true, true),
+    UNREADABLE_WAITS(false, true, true, true, true),
 
     /**
      * Payloads have {@code @type} for sealed types, a string for a {@code Currency}, and private
      * fields that have an accessor, and an unreadable type fails the deployment. If false, JSON-B
      * alone writes them.
      */
-    TYPED_PAYLOADS(false, true, true, true),
+    TYPED_PAYLOADS(false, true, true, true, true),
 
     /**
      * A workflow's {@code timeout} limits each step, and a wait for an event counts from the
      * submission. If false, it limits all steps together, a wait counts from its step's turn, and a
      * leading wildcard also matches the node's events.
      */
-    STEP_TIMEOUTS(false, true, true, true),
+    STEP_TIMEOUTS(false, true, true, true, true),
 
     /**
      * In Java, a map with {@code $event} and {@code type} among a call's arguments is a reference.
      * In {@code mpreg.js}, the arguments of {@code invoke} are always data. If false, that map is
      * data, and {@code invoke} resolves references.
      */
-    TYPED_REFERENCES(false, true, true, true),
+    TYPED_REFERENCES(false, true, true, true, true),
 
     /**
      * The delay and lifetime of a transactional message count from its send to the outbox, or from
      * the preparation. If false, they count from the relay or the commit.
      */
-    TIMES_FROM_SEND(false, true, true, true),
+    TIMES_FROM_SEND(false, true, true, true, true),
 
     /**
      * An injected cache takes an entry of a changed type for a miss. If false, it converts the
      * entry as far as that fits.
      */
-    CACHE_TYPE_CHECK(false, true, true, true),
+    CACHE_TYPE_CHECK(false, true, true, true, true),
 
     /**
      * A region {@code mpreg.guarded.x} belongs to one application. If false, it is open to all, and
      * is {@code mpreg-guarded.x} at the node.
      */
-    GUARDED_REGIONS(false, true, true, true),
+    GUARDED_REGIONS(false, true, true, true, true),
 
     /**
      * The spans of a call have the name of its function. If false, they are {@code call f} and
      * {@code execute f}, provided that the application shares the node's API classes.
      */
-    PLAIN_SPAN_NAMES(false, true, true, true);
+    PLAIN_SPAN_NAMES(false, true, true, true, true);
 
     private final String key = "mpreg.client." + name().toLowerCase(Locale.ROOT).replace('_', '-');
 
@@ -259,18 +259,19 @@ public enum EditionOption {
     @SuppressWarnings("ImmutableEnumChecker") // made by List.of
     private final List<String> defaults;
 
-    EditionOption(boolean v2, boolean v3, boolean v4, boolean v5) {
+    EditionOption(boolean v2, boolean v3, boolean v4, boolean v5, boolean v6) {
         this(
                 List.of("true", "false"),
                 String.valueOf(v2),
                 String.valueOf(v3),
                 String.valueOf(v4),
-                String.valueOf(v5));
+                String.valueOf(v5),
+                String.valueOf(v6));
     }
 
-    EditionOption(List<String> choices, String v2, String v3, String v4, String v5) {
+    EditionOption(List<String> choices, String v2, String v3, String v4, String v5, String v6) {
         this.choices = choices;
-        this.defaults = List.of(v2, v3, v4, v5);
+        this.defaults = List.of(v2, v3, v4, v5, v6);
     }
 
     /** Returns its configuration key, such as {@code mpreg.client.one-event-each}. */

@@ -44,7 +44,7 @@ class EditionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.6", "0.50", "1.0.0"})
+    @ValueSource(strings = {"0.7", "0.50", "1.0.0"})
     void aFutureEditionAsksForAnUpgrade(String text) {
         assertThatThrownBy(() -> Edition.of(text))
                 .isInstanceOf(MpregConfigException.class)

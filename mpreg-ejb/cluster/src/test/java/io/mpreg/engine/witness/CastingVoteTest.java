@@ -12,7 +12,6 @@ import static io.mpreg.engine.cluster.spi.VoteStatus.Condition.READY;
 import static io.mpreg.engine.cluster.spi.VoteStatus.Condition.SPLIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.cluster.spi.VoteStatus.Condition;
 import io.mpreg.engine.witness.VotingPair.Node;
 import java.util.HashMap;
@@ -155,11 +154,10 @@ class CastingVoteTest {
     }
 
     @Test
-    void aSeatNeedsTheReleaseLevelAndBothKeys() {
+    void aSeatNeedsBothKeys() {
         pair.seat = 0;
         pair.start();
-        assertThat(a.vote.allowsSeat()).isFalse();
-        a.cluster.releaseGate().raise(ReleaseLevel.V0_5);
+
         assertThat(a.vote.allowsSeat()).isTrue();
         b.keyed = false;
         start(b);

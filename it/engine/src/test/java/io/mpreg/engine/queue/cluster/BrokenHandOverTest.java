@@ -9,7 +9,6 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.Refusal;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,21 +98,10 @@ class BrokenHandOverTest {
         }
     }
 
-    /** Beside 0.4.0 only the inbox helps, which knows a message by its queue, epoch and id. */
     @ParameterizedTest
-    @CsvSource({
-        "5,AT_LEAST_ONCE,true,1",
-        "5,AT_LEAST_ONCE,false,1",
-        "5,BROADCAST,true,1",
-        "4,AT_LEAST_ONCE,true,2",
-        "4,AT_LEAST_ONCE,false,1",
-        "4,EXACTLY_ONCE,true,1"
-    })
-    void aBrokenMergeDeliversOnceUnlessTheHomeCrashesBesideAnOlderNode(
-            int release, Guarantee guarantee, boolean homeCrashes, int deliveries) {
-        ReleaseLevel giver = new ReleaseLevel(0, release);
-        try (OwnerSteps apart =
-                new OwnerSteps(1, giver, "mpreg.cluster.without-majority", "serve")) {
+    @CsvSource({"AT_LEAST_ONCE,true", "AT_LEAST_ONCE,false", "BROADCAST,true"})
+    void aBrokenMergeDeliversOnce(Guarantee guarantee, boolean homeCrashes) {
+        try (OwnerSteps apart = new OwnerSteps(1, "mpreg.cluster.without-majority", "serve")) {
             apart.isolate("c");
             apart.create("a", "q");
             Ulid id = apart.at("c").send("q", QueueMessage.of(0).guarantee(guarantee)).messageId();
@@ -135,8 +123,8 @@ class BrokenHandOverTest {
             apart.pass(5_000);
             apart.rejoin("c");
             apart.pass(5_000);
-            assertThat(got).hasSize(deliveries).containsOnly(List.of("q", 0L, id));
-            assertThat(apart.disk("a").hasReceipts()).isEqualTo(release == 5);
+            assertThat(got).containsExactly(List.of("q", 0L, id));
+            assertThat(apart.disk("a").hasReceipts()).isTrue();
         }
     }
 }

@@ -14,7 +14,6 @@ import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.concurrent.Futures;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.node.ConfigKeys;
 import io.mpreg.engine.node.NodeDisks;
 import io.mpreg.engine.node.SimulatedNodes;
@@ -33,16 +32,13 @@ public class OwnerSteps extends SimulatedNodes {
             Map.of("mpreg.node.cluster", "lab", "mpreg.monitor.capacity", "2000");
 
     public OwnerSteps(long seed, String... keys) {
-        this(seed, ReleaseLevel.CURRENT, keys);
-    }
 
-    OwnerSteps(long seed, ReleaseLevel releaseOfC, String... keys) {
         super(
                 seed,
                 ConfigKeys.with(KEYS, keys),
                 new NodeDisks(NodeDisks.Queues.HEAP, 1 << 20, seed));
         clockOffset("b", Duration.ofHours(1));
-        network().installRelease(releaseOfC, "c");
+
         start("a", "b", "c");
     }
 

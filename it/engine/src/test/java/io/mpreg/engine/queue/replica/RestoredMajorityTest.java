@@ -17,7 +17,6 @@ import io.mpreg.api.stream.StreamMessage;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.concurrent.Futures;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -212,25 +211,6 @@ class RestoredMajorityTest {
                 .isEqualTo(restored);
     }
 
-    @ParameterizedTest
-    @CsvSource({"0, 45000", "1, 0"})
-    void aLeaderOfTheLastReleaseIsJudgedByItsStamp(int elections, int absence) {
-        lab.network().installRelease(ReleaseLevel.PREVIOUS, "b", "c");
-        create();
-        copy("b", "c");
-        if (elections > 0) {
-            cutAllPower();
-            lab.start("a", "b", "c").awaitHealth();
-        }
-        send("a", 10);
-        workElsewhere("a", 20);
-        startCopies();
-        send("b", 20);
-        lab.pass(absence);
-        bringBack("a");
-        assertEveryReplicaHasAllOnce();
-    }
-
     @Test
     void aNodeWithoutAVoteBringsACounterThatBothSidesHaveChanged() {
         create();
@@ -323,17 +303,6 @@ class RestoredMajorityTest {
         lab.cutPower("a");
         bringBack("a");
         assertEveryReplicaHasAllOnce();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0, 0, 20", "4, 0, 20", "0, 31000, 1"})
-    void aLeaderOfTheLastReleaseIsJudgedByItsRequests(int elections, int rest, int later) {
-        lab.network().installRelease(ReleaseLevel.PREVIOUS, "b", "c");
-        restoreAndImport(elections, 10, rest, later, 0);
-        lab.network().installRelease(ReleaseLevel.CURRENT, "b", "c");
-        lab.cutPower("b", "c");
-        lab.start("b", "c");
-        assertEveryGroupIsInUse();
     }
 
     @ParameterizedTest

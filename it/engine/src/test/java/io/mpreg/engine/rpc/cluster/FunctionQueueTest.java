@@ -19,7 +19,6 @@ import io.mpreg.api.spi.Identity;
 import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.node.NodeDisks;
@@ -104,45 +103,6 @@ class FunctionQueueTest {
             nodes.pass(15_000);
 
             assertThat(tries).hasSize(2);
-        }
-    }
-
-    @Test
-    void aCallBesideAnOldNodeWaitsForItsRetries() {
-        try (RegistrySteps nodes = new RegistrySteps(1)) {
-            nodes.network().installRelease(ReleaseLevel.V0_4, "c");
-            nodes.form("a", "b", "c");
-            List<Integer> results = new ArrayList<>();
-            nodes.application("b")
-                    .topics()
-                    .subscribe("billed", Integer.class, one -> results.add(one.body()));
-            newest(nodes, "a").register(BILL.publishTo("billed"), this::failOnce);
-            nodes.await(
-                    user(nodes, "b", "ann")
-                            .topics()
-                            .publishAsync(
-                                    ORDER.correlationId("c1").header(Headers.CHAIN, "first")));
-            nodes.pass(360_000);
-            assertThat(tries).isEmpty();
-            assertThat(nodes.application("a").monitor().alerts().items())
-                    .anyMatch(alert -> alert.type().equals("workflow_stuck"));
-
-            nodes.stop("c");
-            nodes.network().installRelease(ReleaseLevel.V0_5, "c");
-            nodes.start("c").pass(120_000);
-
-            assertThat(results).containsExactly(7);
-            assertThat(tries)
-                    .hasSize(2)
-                    .allSatisfy(
-                            call -> {
-                                assertThat(call.<Integer>arg(0, Integer.class)).isOne();
-                                assertThat(call.principal()).contains("ann");
-                                assertThat(call.roles()).containsExactly("mpreg-client");
-                                assertThat(call.correlationId()).isEqualTo("c1");
-                                assertThat(call.headers().get(Headers.CHAIN))
-                                        .contains("first mpreg.durable.function bill");
-                            });
         }
     }
 
@@ -381,31 +341,6 @@ class FunctionQueueTest {
             TopicClient bob = user(nodes, id, "bob").topics();
             nodes.await(bob.publishAsync(ORDER));
             nodes.await(bob.publishAsync(chained));
-        }
-    }
-
-    @Test
-    void aCallFromAWorkflowKeepsItsTimeToLive() {
-        try (RegistrySteps nodes = new RegistrySteps(1)) {
-            nodes.network().installRelease(ReleaseLevel.V0_4, "c");
-            nodes.form("a", "b", "c");
-            newest(nodes, "a")
-                    .register(
-                            BILL,
-                            call -> {
-                                tries.add(call);
-                                throw new IllegalStateException("no printer");
-                            });
-            nodes.await(
-                    nodes.application("b")
-                            .topics()
-                            .publishAsync(ORDER.timeToLive(Duration.ofMinutes(2))));
-            nodes.stop("c");
-            nodes.network().installRelease(ReleaseLevel.V0_5, "c");
-            nodes.start("c").pass(130_000);
-
-            assertThat(tries).isNotEmpty();
-            assertThat(nodes.at("a").info(QUEUE).orElseThrow().stats().expired()).isOne();
         }
     }
 

@@ -8,8 +8,6 @@ import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.rpc.MpregServices;
 import io.mpreg.api.workflow.Flow;
 import io.mpreg.api.workflow.Step;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
-import io.mpreg.engine.registry.RegistrySteps;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -43,15 +41,5 @@ class AbsentFieldsTest extends ClusterFixture {
         lab.stop("a");
         lab.pass(10_000);
         assertThat(steps("1")).containsExactly("{}", "null");
-    }
-
-    @Test
-    void itIsAnErrorBesideAnOlderNode() {
-        lab = new RegistrySteps(1);
-        lab.network().installRelease(ReleaseLevel.V0_4, "b");
-        lab.form("a", "b", "c");
-        startFlow();
-        lab.pass(10_000);
-        assertThat(steps("1")).containsExactly("{}", "FAILED");
     }
 }

@@ -9,7 +9,6 @@ import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowState;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.registry.RegistrySteps;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import java.util.List;
@@ -259,17 +258,5 @@ class KeptIdsTest extends ClusterFixture {
         order("c");
 
         assertRunsOnce();
-    }
-
-    @Test
-    void nothingIsArchivedBesideAnOlderNode() {
-        lab = new RegistrySteps(1, RESULTS, "2");
-        lab.network().installRelease(ReleaseLevel.V0_4, "b");
-        lab.form("b", "c");
-        submit("c", "order", echo("one", 1));
-
-        flood("c", 5, () -> 1);
-
-        assertThat(lab.await(rpc("c").statusAsync("order"))).isEmpty();
     }
 }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.rpc.Ref;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
-import io.mpreg.engine.registry.RegistrySteps;
 import io.mpreg.wire.monitor.OutboxBacklog;
 import io.mpreg.wire.monitor.OutboxBacklog.Row;
 import java.time.Duration;
@@ -116,17 +114,6 @@ class OutboxHoldTest extends ClusterFixture {
         assertThat(open("missed")).isNotEmpty();
         lab.pass(60_000);
         assertThat(open("missed")).isEmpty();
-    }
-
-    @Test
-    void nothingIsHeldBesideAnOlderNode() {
-        edition = "0.4";
-        lab = new RegistrySteps(1);
-        lab.network().installRelease(ReleaseLevel.V0_4, "b");
-        lab.form("a", "b", "c");
-        await("w");
-        reportFor(15, new Row("CALL w", OLD));
-        assertThat(open("w")).isEmpty();
     }
 
     @Test

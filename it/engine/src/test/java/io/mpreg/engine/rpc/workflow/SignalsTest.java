@@ -16,8 +16,6 @@ import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowState;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
-import io.mpreg.engine.registry.RegistrySteps;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -133,17 +131,6 @@ class SignalsTest extends ClusterFixture {
 
         assertThat(steps("w")).containsExactly("\"p1\"", "WAITING");
         assertThat(lab.at("c").list()).doesNotContain("unroutable");
-    }
-
-    @Test
-    void anIdIsRefusedBesideAnOlderNode() {
-        lab = new RegistrySteps(1);
-        lab.network().installRelease(ReleaseLevel.V0_4, "b");
-        lab.form("a", "b", "c");
-
-        assertThatThrownBy(() -> pay("a", "p1"))
-                .hasMessageContaining("needs the release level 0.5");
-        assertThat(signal("a", "w", 1)).isFalse();
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.mpreg.engine.rpc.workflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
@@ -10,12 +9,9 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.workflow.WorkflowState;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.registry.RegistrySteps;
 import io.mpreg.engine.rpc.spi.SavedRequest;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -216,43 +212,5 @@ class StepsInAClusterTest extends ClusterFixture {
                                 .apply(new SavedRequest.Query(Caller.NODE, "")))
                 .requests()
                 .get(0);
-    }
-
-    @Test
-    void startsAreStoredOnlyOnceTheLastOlderNodeIsUpgraded() {
-        start();
-        submitIn("0.4", "newer", PAY);
-        SavedRequest newer = saved();
-        lab.close();
-        lab = new RegistrySteps(1);
-        lab.network().installRelease(ReleaseLevel.PREVIOUS, "c");
-        lab.form("a", "b", "c");
-        provide("a");
-        assertThatThrownBy(() -> submitIn("0.5", "v", PAY))
-                .hasMessageContaining("undo-on-purpose")
-                .hasMessageContaining("[c]");
-        assertThatThrownBy(() -> lab.await(lab.node("a").rpc().backups().restore(newer)))
-                .hasMessageContaining("[c]");
-        submitIn("0.4", "w", RESERVE, PAY.timeout(Duration.ofHours(1)));
-        assertThat(saved().records())
-                .hasSize(2)
-                .noneMatch(
-                        part ->
-                                new String(part.payload().bytes(), StandardCharsets.UTF_8)
-                                        .contains("\"starts\""));
-
-        lab.leave("c");
-        lab.network().installRelease(ReleaseLevel.V0_5, "c");
-        lab.start("c");
-        lab.pass(10_000);
-        lab.cutPower("a");
-        lab.start("a");
-        provide("a");
-        lab.pass(20_000);
-        assertThat(saved().records())
-                .anyMatch(
-                        part ->
-                                new String(part.payload().bytes(), StandardCharsets.UTF_8)
-                                        .contains("\"start\""));
     }
 }

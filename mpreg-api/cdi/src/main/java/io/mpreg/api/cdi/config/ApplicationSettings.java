@@ -220,7 +220,7 @@ public record ApplicationSettings(
                 problems.add(e.getMessage());
                 // The newest edition needs no further key, so no second problem follows from this
                 // one.
-                return Edition.of(Compatibility.V0_5);
+                return Edition.of(Compatibility.V0_6);
             }
         }
 

@@ -254,8 +254,8 @@ class JoiningTest extends TransactionFixture {
 
     @Test
     void aFutureEditionFailsTheDeploymentWithItsCode() {
-        assertThatThrownBy(() -> start(Map.of("mpreg.client.compatibility", "0.6")))
-                .hasMessageContaining("MPREG-2001: mpreg.client.compatibility is '0.6'");
+        assertThatThrownBy(() -> start(Map.of("mpreg.client.compatibility", "0.7")))
+                .hasMessageContaining("MPREG-2001: mpreg.client.compatibility is '0.7'");
     }
 
     @Test

@@ -12,12 +12,13 @@ public record ReleaseLevel(int major, int minor) implements Comparable<ReleaseLe
     public static final ReleaseLevel V0_3 = new ReleaseLevel(0, 3);
     public static final ReleaseLevel V0_4 = new ReleaseLevel(0, 4);
     public static final ReleaseLevel V0_5 = new ReleaseLevel(0, 5);
+    public static final ReleaseLevel V0_6 = new ReleaseLevel(0, 6);
 
     /** The oldest release that shares a cluster with this one, and so the lowest level. */
-    public static final ReleaseLevel PREVIOUS = V0_4;
+    public static final ReleaseLevel PREVIOUS = V0_5;
 
     /** This release. */
-    public static final ReleaseLevel CURRENT = V0_5;
+    public static final ReleaseLevel CURRENT = V0_6;
 
     private static final Comparator<ReleaseLevel> ORDER =
             Comparator.comparingInt(ReleaseLevel::major).thenComparingInt(ReleaseLevel::minor);

@@ -18,6 +18,9 @@ public final class LevelRecord {
                             BinaryWriter.record(read(present).max(read(arriving))::write));
     public static final DefinitionKey KEY = new DefinitionKey(KIND.name(), "");
 
+    /** The level of a registry without the record, as a node of 0.5.0 takes it. */
+    public static final ReleaseLevel ABSENT = ReleaseLevel.V0_4;
+
     private LevelRecord() {}
 
     public static Definition of(ReleaseLevel level, long version) {

@@ -3,7 +3,6 @@ package io.mpreg.engine.registry.voter;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.Quorum;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.StoredWork;
@@ -182,7 +181,7 @@ final class NodeKeeper {
                         state.nodes().values().stream().map(NodeRecord::release),
                         cluster.members().stream().map(cluster::release))
                 .min(Comparator.naturalOrder())
-                .filter(present.map(LevelRecord::read).orElse(ReleaseLevel.PREVIOUS)::isBelow)
+                .filter(present.map(LevelRecord::read).orElse(LevelRecord.ABSENT)::isBelow)
                 .map(lowest -> LevelRecord.of(lowest, present.map(Definition::version).orElse(0L)));
     }
 
