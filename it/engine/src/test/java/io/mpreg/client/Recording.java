@@ -3,6 +3,7 @@ package io.mpreg.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
@@ -60,10 +61,11 @@ public final class Recording {
         return unordered.contains(name);
     }
 
-    /** Replaces the version of the jar under test by that of unpacked classes, as recorded. */
+    /** Replaces the version of the jar under test, and its release level, by those recorded. */
     public static String withoutVersion(String line) {
         String version = new NodeIdentity("any", "any").info().version();
-        return line.replace("\"version\":\"" + version + "\"", "\"version\":\"development\"");
+        return line.replace("\"version\":\"" + version + "\"", "\"version\":\"development\"")
+                .replace("\"level\":\"" + ReleaseLevel.CURRENT + "\"", "\"level\":\"0.5\"");
     }
 
     void add(String line) {
