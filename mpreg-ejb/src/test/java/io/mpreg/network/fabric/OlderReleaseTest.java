@@ -29,7 +29,6 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The handshake with nodes of earlier releases, which are played with their frames. */
@@ -93,10 +92,8 @@ class OlderReleaseTest {
         expectRefusal(nodes.start("new", "seeds=" + older.url()));
     }
 
-    @ParameterizedTest
-    @CsvSource({"0, 0.3", "1, 0.4"})
-    void aSeedThatTellsNoReleaseIsKnownByItsGreeting(int greetingBytes, String release)
-            throws IOException {
+    @Test
+    void aSeedThatTellsNoReleaseCountsAs040() throws IOException {
         LoopbackEndpoint older = nodes.endpoint();
         byte[] challenge =
                 ByteBuffer.allocate(37)
@@ -104,7 +101,7 @@ class OlderReleaseTest {
                         .putShort((short) 3)
                         .putShort((short) 3)
                         .array();
-        byte[] identity = identity(older.url(), new byte[greetingBytes]);
+        byte[] identity = identity(older.url(), new byte[1]);
         older.serve(
                 channel -> {
                     var answers = new ConcurrentLinkedQueue<>(List.of(challenge, identity));
@@ -125,7 +122,7 @@ class OlderReleaseTest {
 
         nodes.start("new", "mpreg.node.cluster=lab", "seeds=" + older.url());
 
-        nodes.awaitWarning("old runs " + release);
+        nodes.awaitWarning("old runs 0.4");
     }
 
     @Test

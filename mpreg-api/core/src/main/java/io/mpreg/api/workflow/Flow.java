@@ -237,9 +237,7 @@ public final class Flow {
         RpcRequest request = request(Step::command);
         RpcRequest former = request(Step::formerCommand);
         Headers headers =
-                fields.absentIsNull()
-                        ? FlowFields.withAbsentIsNull(Headers.NONE, true)
-                        : Headers.NONE;
+                fields.absentIsNull() ? FlowFields.withAbsentIsNull(Headers.NONE) : Headers.NONE;
         if (codec != null && !former.commands().equals(request.commands())) {
             try {
                 // A repeated start must find the workflow that release 0.4.0 has stored for this

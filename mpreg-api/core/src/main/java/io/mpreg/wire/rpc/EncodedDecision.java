@@ -95,9 +95,4 @@ public record EncodedDecision(
     public boolean isVerdict() {
         return kind == Kind.DONE || kind == Kind.NOT_DONE;
     }
-
-    /** Returns whether releases before 0.5 know its kind, as a retry or a skip. */
-    public boolean isKnownToAll() {
-        return kind == Kind.TRY_NOW || kind == Kind.SKIP;
-    }
 }

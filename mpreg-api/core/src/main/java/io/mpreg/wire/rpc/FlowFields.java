@@ -28,8 +28,8 @@ public final class FlowFields {
         return "true".equals(headers.values().get(NULLS_HEADER));
     }
 
-    public static Headers withAbsentIsNull(Headers headers, boolean value) {
-        return headers.with(NULLS_HEADER, String.valueOf(value));
+    public static Headers withAbsentIsNull(Headers headers) {
+        return headers.with(NULLS_HEADER, "true");
     }
 
     /** Returns the digest that tells a repetition, unless it is that of the steps as they are. */
@@ -68,7 +68,7 @@ public final class FlowFields {
     /** Returns the headers of a request, with these fields. */
     static Headers read(Fields request) {
         Headers headers =
-                request.flag(NULLS) ? withAbsentIsNull(request.headers(), true) : request.headers();
+                request.flag(NULLS) ? withAbsentIsNull(request.headers()) : request.headers();
         return request.optionalText(DIGEST)
                 .map(digest -> withDigest(headers, digest))
                 .orElse(headers);

@@ -3,8 +3,6 @@ package io.mpreg.engine.access;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.access.AccessEntry.Kind;
 import io.mpreg.engine.cluster.Questions;
-import io.mpreg.engine.cluster.ReleaseGate;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.Permissions;
@@ -48,21 +46,10 @@ public final class AccessRules implements AutoCloseable {
     private final Gate gate;
     private final Registry registry;
     private final Clock clock;
-    private final Optional<ReleaseGate> releases;
     private final Enforcement enforcement;
 
-    /**
-     * Puts the stored rules in force. Call it before the systems open and the cluster starts.
-     *
-     * @param releases empty for a node that is alone
-     */
-    public AccessRules(
-            Gate gate,
-            Registry registry,
-            Questions questions,
-            Optional<ReleaseGate> releases,
-            Platform platform) {
-        this.releases = releases;
+    /** Puts the stored rules in force. Call it before the systems open and the cluster starts. */
+    public AccessRules(Gate gate, Registry registry, Questions questions, Platform platform) {
         this.gate = gate;
         this.registry = registry;
         this.clock = platform.clock();
@@ -207,22 +194,9 @@ public final class AccessRules implements AutoCloseable {
         ChangeCheck check = new ChangeCheck(gate, by);
         check.authorize();
         changes.forEach(check::validate);
-        changes.forEach(this::requireReadable);
         AccessBook next = book.with(changes, by.caller().principal(), clock.millis());
         check.checkStep(book, next, changes);
         return Optional.of(next);
-    }
-
-    /* An older node takes a rule that it cannot read for a denial of everything. */
-    private void requireReadable(AccessEntry change) {
-        if (change.kind() == Kind.RULE
-                && !change.removed()
-                && AccessBook.rule(change, gate.configured().roles())
-                        .filter(rule -> rule.actions().contains(Action.SIGNAL))
-                        .isPresent()) {
-            releases.ifPresent(
-                    level -> level.require(ReleaseLevel.V0_5, "a rule with the action signal"));
-        }
     }
 
     @Override

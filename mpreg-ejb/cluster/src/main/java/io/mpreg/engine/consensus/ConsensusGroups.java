@@ -10,7 +10,6 @@ import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.cluster.spi.Quorum;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.raft.StoreAge;
@@ -146,9 +145,7 @@ public final class ConsensusGroups implements AutoCloseable {
      * empty.
      */
     public void dissolveImported(Predicate<String> empty) {
-        if (cluster.releaseGate().hasReached(ReleaseLevel.V0_5)) {
-            recovery().dissolveImported(empty);
-        }
+        recovery().dissolveImported(empty);
     }
 
     public LogSalvage salvage() {

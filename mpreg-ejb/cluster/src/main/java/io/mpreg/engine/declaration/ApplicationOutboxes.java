@@ -7,7 +7,6 @@ import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.registry.spi.DefinitionKind;
 import io.mpreg.engine.registry.spi.Registry;
@@ -74,7 +73,6 @@ public final class ApplicationOutboxes {
     private record Survey(CompletableFuture<MemberAnswers<Answer>> answers, long at) {}
 
     private final Registry registry;
-    private final Optional<Cluster> cluster;
     private final Questions questions;
     private final Clock clock;
     private final long startNanos;
@@ -90,7 +88,6 @@ public final class ApplicationOutboxes {
     public ApplicationOutboxes(
             Registry registry, Optional<Cluster> cluster, String node, Clock clock) {
         this.registry = registry;
-        this.cluster = cluster;
         this.questions = Questions.of(cluster, node);
         this.clock = clock;
         this.startNanos = clock.nanos();
@@ -113,11 +110,8 @@ public final class ApplicationOutboxes {
         return TimeUnit.NANOSECONDS.toMillis(clock.nanos() - startNanos);
     }
 
-    /** Takes a report. Below the release level 0.5 it has no effect. */
+    /** Takes a report. */
     public void take(Caller by, OutboxBacklog backlog) {
-        if (cluster.isPresent() && !cluster.get().releaseGate().hasReached(ReleaseLevel.V0_5)) {
-            return;
-        }
         String key =
                 backlog.application().length() + " " + backlog.application() + " " + by.principal();
         if (!marks.containsKey(key)

@@ -103,7 +103,7 @@ public final class DeclaredReceivers {
     DeclaredReceivers(Registry registry, Optional<Cluster> cluster, String node) {
         this.cluster = cluster;
         this.node = node;
-        this.stored = new ReceiverTable<>(registry, cluster, KIND, Form.of(Sites.class));
+        this.stored = new ReceiverTable<>(registry, KIND, Form.of(Sites.class));
     }
 
     /** Sets the listener for each change that calls for a {@link #review}. It must not block. */

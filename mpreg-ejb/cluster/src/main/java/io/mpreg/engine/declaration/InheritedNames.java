@@ -1,6 +1,5 @@
 package io.mpreg.engine.declaration;
 
-import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.wire.form.Form;
@@ -24,10 +23,9 @@ public final class InheritedNames {
     private final ReceiverTable<Source> sources;
 
     /** Follows the registry, before the cluster starts. */
-    public InheritedNames(Registry registry, Optional<Cluster> cluster) {
+    public InheritedNames(Registry registry) {
         this.registry = registry;
-        this.sources =
-                new ReceiverTable<>(registry, cluster, "inherited-name", Form.of(Source.class));
+        this.sources = new ReceiverTable<>(registry, "inherited-name", Form.of(Source.class));
     }
 
     /**

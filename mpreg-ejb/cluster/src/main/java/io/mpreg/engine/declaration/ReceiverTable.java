@@ -1,7 +1,5 @@
 package io.mpreg.engine.declaration;
 
-import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.DefinitionKind;
 import io.mpreg.engine.registry.spi.Registry;
@@ -23,7 +21,6 @@ import java.util.function.UnaryOperator;
 public final class ReceiverTable<V> {
 
     private final Registry registry;
-    private final Optional<Cluster> cluster;
     private final DefinitionKind kind;
     private final Form<V> form;
     private final Map<String, V> records = new ConcurrentHashMap<>();
@@ -31,9 +28,8 @@ public final class ReceiverTable<V> {
     private volatile Runnable listener = () -> {};
 
     /** Follows the registry, before the cluster starts. */
-    public ReceiverTable(Registry registry, Optional<Cluster> cluster, String kind, Form<V> form) {
+    public ReceiverTable(Registry registry, String kind, Form<V> form) {
         this.registry = registry;
-        this.cluster = cluster;
         this.kind = DefinitionKind.of(kind);
         this.form = form;
         registry.watch(this.kind, this::changed);
@@ -71,9 +67,7 @@ public final class ReceiverTable<V> {
         if (!changing.contains(key) && edit.apply(known).equals(known)) {
             return CompletableFuture.completedFuture(true);
         }
-        if (!cluster.map(all -> all.releaseGate().hasReached(ReleaseLevel.V0_5)).orElse(true)
-                || registry.decider().isEmpty()
-                || !changing.add(key)) {
+        if (registry.decider().isEmpty() || !changing.add(key)) {
             return CompletableFuture.completedFuture(false);
         }
         return registry.maintain(

@@ -441,9 +441,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     /** Removes a node that is gone for good, also from the voters. It blocks. */
     public void forget(String node) {
         await(repair.recoverWithout(node));
-        if (cluster.releaseGate().hasReached(ReleaseLevel.V0_5)) {
-            await(IdReview.demand(this, node, cluster.clock().next()));
-        }
+        await(IdReview.demand(this, node, cluster.clock().next()));
         await(maintain(NODES, node, present -> Optional.empty()));
     }
 

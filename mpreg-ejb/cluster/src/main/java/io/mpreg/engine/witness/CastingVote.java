@@ -2,7 +2,6 @@ package io.mpreg.engine.witness;
 
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.cluster.spi.VoteParticipant;
 import io.mpreg.engine.cluster.spi.VoteStatus;
 import io.mpreg.engine.cluster.spi.VoteStatus.Condition;
@@ -155,8 +154,7 @@ public final class CastingVote implements Witness, AutoCloseable {
 
     @Override
     public boolean allowsSeat() {
-        return cluster.releaseGate().hasReached(ReleaseLevel.V0_5)
-                && cluster.members().stream().allMatch(this::hasKey);
+        return cluster.members().stream().allMatch(this::hasKey);
     }
 
     @Override

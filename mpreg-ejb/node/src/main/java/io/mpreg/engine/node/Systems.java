@@ -101,8 +101,7 @@ final class Systems implements AutoCloseable {
                         monitor(), calls.outboxes(), info(), platform(), gate(), cluster());
         declarations = new Declarations(node.registry(), cluster(), info().node());
         rpc().checkDeployments(declarations);
-        Orphans orphans =
-                queues().findOrphans(declarations.receivers(), node.registry(), cluster());
+        Orphans orphans = queues().findOrphans(declarations.receivers(), node.registry());
         federation = routing.federation().map(this::federate);
         transactions =
                 parts.add(
@@ -201,7 +200,6 @@ final class Systems implements AutoCloseable {
     }
 
     private void start(Cluster members) {
-        MarkersFor040.announce(members.catalog());
         MembershipEvents.register(events, members);
         ClusterRegistry registry = sharedRegistry().orElseThrow();
         registry.start();

@@ -3,7 +3,6 @@ package io.mpreg.engine.system;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.engine.cache.spi.InvalidationTrigger;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.declaration.ApplicationOutboxes;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.monitor.NodeMonitor;
@@ -91,12 +90,7 @@ public record CallSystem(RpcEngine engine, ApplicationOutboxes outboxes) impleme
                                         durable.resultTime(),
                                         Optional.of(durable.lifetime())
                                                 .filter(time -> durable.dropsTriggered())));
-        return function ->
-                node.cluster()
-                                .map(cluster -> cluster.releaseGate().hasReached(ReleaseLevel.V0_5))
-                                .orElse(true)
-                        ? Optional.of(queues.apply(function))
-                        : Optional.empty();
+        return queues.andThen(Optional::of);
     }
 
     @Override

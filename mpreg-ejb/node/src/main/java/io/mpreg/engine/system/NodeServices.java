@@ -149,14 +149,7 @@ public record NodeServices(
             gate.refuseWorkWhile(cluster.witness()::overruling);
         }
         Questions questions = Questions.of(Optional.ofNullable(cluster), info.node());
-        AccessRules access =
-                parts.add(
-                        new AccessRules(
-                                gate,
-                                registry,
-                                questions,
-                                Optional.ofNullable(cluster).map(Cluster::releaseGate),
-                                platform));
+        AccessRules access = parts.add(new AccessRules(gate, registry, questions, platform));
         return new NodeServices(
                 settings,
                 info,

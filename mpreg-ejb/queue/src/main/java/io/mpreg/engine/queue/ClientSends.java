@@ -151,7 +151,7 @@ final class ClientSends {
                     begin(
                             queue,
                             copy,
-                            placement.fannedOut(checked(copy)),
+                            checked(copy).asAdditional(),
                             SendOptions.ofCopy(false, admitted),
                             waits);
             return waits
@@ -450,7 +450,7 @@ final class ClientSends {
                                     : terms(message.guarantee(guarantee.get()));
                     QueueSend send = new QueueSend(id, content, bound, ownLife);
                     QueueSend copy =
-                            strategy == SendStrategy.FANOUT_ALL ? placement.fannedOut(send) : send;
+                            strategy == SendStrategy.FANOUT_ALL ? send.asAdditional() : send;
                     return new TopicSender.RoutedCopy(
                             () -> checkRoom(queue, message, content.size(), () -> copy),
                             admitted -> sendRouted(queue, message, copy, admitted));

@@ -11,7 +11,6 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.cluster.send.ParkedSends;
 import io.mpreg.engine.queue.cluster.send.Parking;
@@ -244,14 +243,6 @@ public final class DeferredSends {
     /** Returns whether this node has not known all bindings since its start. */
     public boolean lacksBindings() {
         return placement.lacksBindings();
-    }
-
-    /**
-     * Returns whether a commit writes to persistent names. A node of 0.4.0 that took it over would
-     * store those copies in the wrong form.
-     */
-    public boolean writesNames() {
-        return placement.hasReached(ReleaseLevel.V0_5);
     }
 
     /** Returns whether this node knows all queues and bindings now. */
@@ -520,7 +511,7 @@ public final class DeferredSends {
                         SendTerms.of(message, shared),
                         message.timeToLive().isPresent());
         if (reservation.fanOut) {
-            send = placement.fannedOut(send);
+            send = send.asAdditional();
         }
         // A transaction that was recovered after a restart may send to a queue that this node
         // cannot see yet, because the queue's node is still down. Treat that queue as existing, so
@@ -554,10 +545,7 @@ public final class DeferredSends {
                 queue,
                 send.stamped(queue, SendOrigin.HERE),
                 send.deadReason().isEmpty() ? null : send.deadReason(),
-                parked
-                        && reservation.kept
-                        && isReplicated(name)
-                        && placement.hasReached(ReleaseLevel.V0_5));
+                parked && reservation.kept && isReplicated(name));
     }
 
     private static String deadReason(String queue, QueueSend send) {

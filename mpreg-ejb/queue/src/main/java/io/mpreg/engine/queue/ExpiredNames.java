@@ -1,6 +1,5 @@
 package io.mpreg.engine.queue;
 
-import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.declaration.ReceiverTable;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.wire.form.Form;
@@ -31,8 +30,8 @@ final class ExpiredNames {
 
     private final ReceiverTable<Expiry> stored;
 
-    ExpiredNames(Registry registry, Optional<Cluster> cluster) {
-        this.stored = new ReceiverTable<>(registry, cluster, "expired-name", Form.of(Expiry.class));
+    ExpiredNames(Registry registry) {
+        this.stored = new ReceiverTable<>(registry, "expired-name", Form.of(Expiry.class));
     }
 
     /** Starts to store an expiry, and yields whether the registry has it. */

@@ -1,6 +1,5 @@
 package io.mpreg.engine.queue;
 
-import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.declaration.ReceiverTable;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.time.UlidSource;
@@ -37,8 +36,8 @@ final class OrphanRecords {
     private final Map<String, Long> unsavedMisses = new ConcurrentHashMap<>();
     private final Map<String, Boolean> unsavedYields = new ConcurrentHashMap<>();
 
-    OrphanRecords(Registry registry, Optional<Cluster> cluster, UlidSource ulids) {
-        this.stored = new ReceiverTable<>(registry, cluster, "orphan", Form.of(State.class));
+    OrphanRecords(Registry registry, UlidSource ulids) {
+        this.stored = new ReceiverTable<>(registry, "orphan", Form.of(State.class));
         this.ulids = ulids;
     }
 

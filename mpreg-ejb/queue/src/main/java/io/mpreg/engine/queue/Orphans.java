@@ -1,7 +1,6 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.declaration.DeclaredReceivers;
 import io.mpreg.engine.declaration.InheritedNames;
 import io.mpreg.engine.declaration.ReceiverKeys;
@@ -78,18 +77,14 @@ public final class Orphans implements NameStanding {
     private long incompleteAt;
     private long sweptAt;
 
-    Orphans(
-            QueuePlacement placement,
-            DeclaredReceivers declared,
-            Registry registry,
-            Optional<Cluster> cluster) {
+    Orphans(QueuePlacement placement, DeclaredReceivers declared, Registry registry) {
         this.placement = placement;
         this.shared = placement.served().shared();
         this.registry = registry;
         this.declared = declared;
-        this.records = new OrphanRecords(registry, cluster, shared.ulids);
-        this.expired = new ExpiredNames(registry, cluster);
-        this.inherited = new InheritedNames(registry, cluster);
+        this.records = new OrphanRecords(registry, shared.ulids);
+        this.expired = new ExpiredNames(registry);
+        this.inherited = new InheritedNames(registry);
         this.incompleteAt = shared.now();
         this.sweptAt = incompleteAt;
         this.loop = shared.workers.loop();

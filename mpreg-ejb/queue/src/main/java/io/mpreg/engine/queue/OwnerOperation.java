@@ -154,17 +154,8 @@ final class OwnerOperation<A, R> {
             Optional<String> cursor,
             Optional<ExceptionText> exception) {}
 
-    /**
-     * A request for a page of a stream.
-     *
-     * @param binary always true; an owner of 0.4.0 answers in JSON without it
-     */
-    record Reading(
-            StreamPosition from, int limit, Optional<String> pattern, Optional<Boolean> binary) {
-        Reading(StreamPosition from, int limit, Optional<String> pattern) {
-            this(from, limit, pattern, Optional.of(true));
-        }
-    }
+    /** A request for a page of a stream. */
+    record Reading(StreamPosition from, int limit, Optional<String> pattern) {}
 
     /** The new position of a group. */
     record Move(String group, StreamPosition from) {}

@@ -7,7 +7,6 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.declaration.DeclaredReceivers;
 import io.mpreg.engine.gate.ClientContext;
@@ -117,13 +116,7 @@ public final class QueueEngine implements AutoCloseable {
                                 monitor,
                                 store,
                                 memory,
-                                member.isPresent(),
-                                () ->
-                                        member.isEmpty()
-                                                || member.get()
-                                                        .cluster
-                                                        .releaseGate()
-                                                        .hasReached(ReleaseLevel.V0_5)),
+                                member.isPresent()),
                         member));
     }
 
@@ -191,9 +184,8 @@ public final class QueueEngine implements AutoCloseable {
     }
 
     /** Begins to follow the declarations of applications, before the cluster starts. */
-    public Orphans findOrphans(
-            DeclaredReceivers declared, Registry registry, Optional<Cluster> cluster) {
-        Orphans orphans = new Orphans(placement, declared, registry, cluster);
+    public Orphans findOrphans(DeclaredReceivers declared, Registry registry) {
+        Orphans orphans = new Orphans(placement, declared, registry);
         standing = orphans;
         orphans.start();
         return orphans;

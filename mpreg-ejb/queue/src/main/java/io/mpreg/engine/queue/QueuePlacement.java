@@ -205,9 +205,4 @@ interface QueuePlacement
     default boolean hasDeclared() {
         return true;
     }
-
-    /** Marks the copy of a fan-out, unless an owner of 0.4.0 could take its queue for temporary. */
-    default QueueSend fannedOut(QueueSend copy) {
-        return hasReached(ReleaseLevel.V0_5) ? copy.asAdditional() : copy;
-    }
 }

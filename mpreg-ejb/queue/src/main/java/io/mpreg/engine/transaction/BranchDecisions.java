@@ -45,11 +45,10 @@ final class BranchDecisions {
     /** The state after a commit or a rollback, or the state that was forgotten. */
     record Result(BranchState state) {}
 
-    /** A node of 0.4.0 sends and reads no caller. */
-    record Listing(String owner, Optional<Ulid> after, Optional<Caller> caller) {
+    /** Only nodes of 0.5.0 read the owner, which is the caller's. */
+    record Listing(String owner, Optional<Ulid> after, Caller caller) {
         boolean includes(Ulid id, Caller sender) {
-            return caller.map(by -> by.isOwner(sender.owner())).orElse(sender.owner().equals(owner))
-                    && after.map(id::compareTo).orElse(1) > 0;
+            return caller.isOwner(sender.owner()) && after.map(id::compareTo).orElse(1) > 0;
         }
     }
 
@@ -178,7 +177,7 @@ final class BranchDecisions {
 
     /** Returns some of a caller's branches, in the order of their transaction ids. */
     BranchForms.Page page(Caller caller, BranchForms.Recovery request) {
-        Listing listing = new Listing(caller.owner(), request.after(), Optional.of(caller));
+        Listing listing = new Listing(caller.owner(), request.after(), caller);
         List<Branch> page = request.local() ? pageHere(listing, false) : pageOfAll(caller, listing);
         return new BranchForms.Page(page, page.size() == PAGE);
     }

@@ -1,7 +1,6 @@
 package io.mpreg.engine.transaction;
 
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.DeferredSends;
@@ -64,8 +63,7 @@ final class BranchPledges {
     /* The pledge makes a commit need a majority, so a wildcard that 0.4.0 has read does not ask for it. */
     private boolean isWanted() {
         Standing standing = cluster.standing();
-        return cluster.releaseGate().hasReached(ReleaseLevel.V0_5)
-                && (standing.quorum().isSeated() || store.hasReplicaRule(RULE))
+        return (standing.quorum().isSeated() || store.hasReplicaRule(RULE))
                 && store.defaultReplicas(RULE, standing.quorum().places(standing.nodes().size()))
                         > 1;
     }

@@ -172,7 +172,7 @@ final class OperationRunner {
             DeferredOperation publish,
             boolean committed,
             boolean besideGuaranteed) {
-        boolean withNames = (besideGuaranteed || isGuaranteed(publish)) && queues.writesNames();
+        boolean withNames = besideGuaranteed || isGuaranteed(publish);
         return targets
                 .check(context, ((DeferredOperation.Publish) publish).publication(), committed)
                 .stream()

@@ -92,7 +92,7 @@ final class ClientFunctions {
                                         System.Logger.Level.WARNING,
                                         "{0}",
                                         LogText.of(why.toString())));
-        topics.bind(spec, owner.caller());
+        topics.bind(spec);
         return registration;
     }
 
@@ -103,7 +103,7 @@ final class ClientFunctions {
             FunctionHandler handler,
             Consumer<MpregException> revoked) {
         Registration registration = watch(spec, options, handler, revoked);
-        bound = topics.bindAsync(spec, owner.caller());
+        bound = topics.bindAsync(spec);
         return registration;
     }
 

@@ -102,9 +102,6 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
     }
 
     private void admit(EncodedDecision decision) {
-        if (!decision.isKnownToAll()) {
-            durable.services().workflows().level().require("a verdict or an edit of arguments");
-        }
         decision.values().forEach(caller.gate()::admitPayload);
         try {
             decision.values().filter(Payload::isJson).forEach(value -> Json.check(value.bytes()));
@@ -141,7 +138,6 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
         RpcRequest carrier =
                 WorkflowFunctions.carrier(id, name, payload, signalId).requestId(signal.id());
         CallRights.authorizeCall(caller.permissions(), carrier, true);
-        requireSignalIds(carrier);
         return deliver(signal)
                 .exceptionally(
                         failure -> {
@@ -154,7 +150,7 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                         delivered ->
                                 delivered
                                         ? CompletableFuture.completedFuture(true)
-                                        : durable.submit(carrier, caller, Optional.empty())
+                                        : durable.submit(carrier, caller)
                                                 .thenCompose(
                                                         stored ->
                                                                 cluster == null
@@ -166,16 +162,6 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                                                                                         stored))
                                                 .thenApply(stored -> false),
                         host.platform().workers());
-    }
-
-    private void requireSignalIds(RpcRequest request) {
-        if (request.commands().stream()
-                .anyMatch(
-                        step ->
-                                step.function().equals(WorkflowFunctions.SIGNAL)
-                                        && step.args().size() > WorkflowFunctions.SIGNAL_ID)) {
-            durable.services().workflows().level().requireNoOlderNode("the id of a signal");
-        }
     }
 
     CompletableFuture<Boolean> deliver(SentSignal signal) {
@@ -212,8 +198,7 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
 
     /** Stores a request, with the events of its listener if it has one, which then ends. */
     CompletableFuture<String> submit(RpcRequest request, Optional<Ulid> operation) {
-        requireSignalIds(request);
-        CallDraft plain = durable.draft(request, caller, Optional.empty());
+        CallDraft plain = durable.draft(request, caller);
         StoredCall call = operation.map(plain.call()::withRun).orElse(plain.call());
         Optional<String> listening =
                 operation
@@ -263,12 +248,6 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                 search.query()
                         .after()
                         .map(cursor -> WorkflowCursor.parse(requireShort("cursor", cursor)));
-        if (search.open() || !search.causes().isEmpty()) {
-            durable.services()
-                    .workflows()
-                    .level()
-                    .require("a selection of the open workflows, or by cause,");
-        }
         WorkflowOverview here = own().list(search, by);
         return cluster == null
                 ? CompletableFuture.completedFuture(here)

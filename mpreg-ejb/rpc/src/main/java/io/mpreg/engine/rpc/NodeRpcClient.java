@@ -460,8 +460,7 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
     private CompletableFuture<RpcResult> storeAndRun(RpcRequest request) {
         return cluster == null || request.requestId().isEmpty()
                 ? durable().execute(request, context)
-                : cluster.submissions()
-                        .execute(durable().draft(request, context, Optional.empty()));
+                : cluster.submissions().execute(durable().draft(request, context));
     }
 
     private KeptCalls durable() {

@@ -6,10 +6,8 @@ import io.mpreg.api.Payload;
 import io.mpreg.engine.rpc.archive.ArchiveBlock;
 import io.mpreg.engine.rpc.cluster.ClusterStores;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
-import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.StoredCall;
-import io.mpreg.engine.rpc.peer.ClusterLevel;
 import io.mpreg.engine.rpc.peer.MoveStep;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.SavedRequest;
@@ -34,16 +32,13 @@ public final class RequestBackups {
     private final Optional<ClusterStores> cluster;
     private final SessionRpc node;
     private final Scheduler workers;
-    private final ClusterLevel level;
 
     RequestBackups(
             RpcHost host,
             QueuedCalls own,
             Optional<ClusterStores> cluster,
             SessionRpc node,
-            Scheduler workers,
-            ClusterLevel level) {
-        this.level = level;
+            Scheduler workers) {
         this.host = host;
         this.own = own;
         this.cluster = cluster;
@@ -113,22 +108,13 @@ public final class RequestBackups {
                                 if (answer == MoveStep.Answer.REFUSED) {
                                     throw MpregException.of(
                                             ErrorCode.LIMIT_REACHED,
-                                            "there is no room for the ended workflows (mpreg.queue.max-bytes, mpreg.node.memory), or a node runs 0.4.0; raise the limit or upgrade, and repeat the restore");
+                                            "there is no room for the ended workflows (mpreg.queue.max-bytes, mpreg.node.memory); raise the limit, and repeat the restore");
                                 }
                                 return answer;
                             });
         }
         if (saved.ended()) {
             return step.apply(MoveStep.Kind.RESULT, first);
-        }
-        if (StoredCall.read(first).starts().isPresent()
-                || saved.records().stream()
-                        .skip(1)
-                        .anyMatch(
-                                part ->
-                                        FactRecord.decode(part.payload()).fact()
-                                                instanceof Fact.Gap)) {
-            level.requireNoOlderNode("workflow '" + LogText.of(saved.id()) + "' of this backup");
         }
         return step.apply(MoveStep.Kind.OFFER, first)
                 .thenCompose(

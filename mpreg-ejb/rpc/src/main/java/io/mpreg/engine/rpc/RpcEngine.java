@@ -33,7 +33,6 @@ import io.mpreg.engine.rpc.durable.CallServices;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.fit.DeployedFunctions;
 import io.mpreg.engine.rpc.fit.WorkflowFit;
-import io.mpreg.engine.rpc.peer.ClusterLevel;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
@@ -165,7 +164,7 @@ public final class RpcEngine implements AutoCloseable {
                         new TreeCodec(),
                         gate.withoutPayloadLimit(),
                         platform.workers());
-        topics = new TopicTriggers(host, requests, this::durable, neighbours.topics(), own);
+        topics = new TopicTriggers(host, requests, neighbours.topics(), own);
         new BuiltIns(host)
                 .register(new ClientFunctions(host, requests, providers, topics, own, null));
         durable = neighbours.queues().map(clients -> keep(clients, neighbours, gate));
@@ -209,8 +208,6 @@ public final class RpcEngine implements AutoCloseable {
                         workflows,
                         fit,
                         new Expectations(),
-                        new ClusterLevel(
-                                neighbours.members().map(all -> all.cluster().releaseGate())),
                         neighbours.retries(),
                         neighbours.outboxes(),
                         new UnknownSteps(host.platform().clock()),
@@ -345,8 +342,7 @@ public final class RpcEngine implements AutoCloseable {
                 durable().own(),
                 Optional.ofNullable(cluster).map(ClusterRpc::stores),
                 client(own),
-                new Scheduler(host.platform().workers(), host.platform(), requests::isClosed),
-                durable().services().workflows().level());
+                new Scheduler(host.platform().workers(), host.platform(), requests::isClosed));
     }
 
     /** Returns the moves of durable requests; empty for a node that is alone. */

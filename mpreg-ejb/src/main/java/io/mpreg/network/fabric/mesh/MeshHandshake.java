@@ -176,7 +176,7 @@ final class MeshHandshake {
                             + "'; check mpreg.node.cluster and the seeds");
         }
         Proven proven = new Proven(peer, in.readUTF());
-        checkRelease(peer.member(), in.available() > 0);
+        checkRelease(peer.member());
         if (!dials) {
             greeting = greetings.greet(peer.member());
         } else if (in.available() > 0) {
@@ -185,12 +185,8 @@ final class MeshHandshake {
         return proven;
     }
 
-    private void checkRelease(Member peer, boolean greets) throws PeerRefusedException {
-        if (otherRelease.isPresent()) {
-            releases.told(peer, otherRelease.get(), otherTurn);
-        } else if (dials) {
-            releases.answered(peer, greets);
-        }
+    private void checkRelease(Member peer) throws PeerRefusedException {
+        otherRelease.ifPresent(claim -> releases.told(peer, claim, otherTurn));
         Optional<PeerRefusedException> refusal = releases.refusal(peer);
         if (refusal.isPresent()) {
             throw refusal.get();

@@ -16,14 +16,13 @@ import java.util.Optional;
 /**
  * The releases of the peers, as their handshakes show them.
  *
- * <p>Since 0.5.0 a challenge ends with the node's release, level and turn. Nodes of 0.3.0 and 0.4.0
- * dial alike, but only the latter greets when it is dialled. A peer is heard only on the link that
- * this node dials, so one of 0.3.0 is known before it could become a member.
+ * <p>A challenge ends with the node's release, level and turn. A node that tells none runs 0.4.0 or
+ * older.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public final class PeerReleases {
-    private static final Claim UNTOLD = new Claim(ReleaseLevel.V0_4, ReleaseLevel.V0_3, false);
+    private static final Claim UNTOLD = new Claim(ReleaseLevel.V0_4, ReleaseLevel.V0_4, false);
 
     private final Map<Member, Claim> claims =
             Collections.synchronizedMap(RecentMap.lastUsed(2 * PeerTable.MAX_PEERS));
@@ -61,13 +60,6 @@ public final class PeerReleases {
     void told(Member peer, Claim claim, byte[] turn) {
         check.witness().greeted(peer.node(), turn);
         claims.put(peer, claim);
-    }
-
-    /** Notes the answer to a dial by a peer that tells no release. */
-    void answered(Member peer, boolean greets) {
-        claims.put(
-                peer,
-                new Claim(greets ? ReleaseLevel.V0_4 : ReleaseLevel.V0_3, UNTOLD.level(), true));
     }
 
     Optional<PeerRefusedException> refusal(Member peer) {

@@ -9,7 +9,6 @@ import java.util.Comparator;
  * records every node can read.
  */
 public record ReleaseLevel(int major, int minor) implements Comparable<ReleaseLevel> {
-    public static final ReleaseLevel V0_3 = new ReleaseLevel(0, 3);
     public static final ReleaseLevel V0_4 = new ReleaseLevel(0, 4);
     public static final ReleaseLevel V0_5 = new ReleaseLevel(0, 5);
     public static final ReleaseLevel V0_6 = new ReleaseLevel(0, 6);

@@ -139,11 +139,6 @@ final class LogHistory {
                 || (replaces && other.stream().allMatch(span -> span.term() > last.term()));
     }
 
-    /** Returns whether the replica has started with an entry of a term, or of a later one. */
-    boolean hadReached(int term) {
-        return unsettled.stream().anyMatch(span -> span.term() >= term);
-    }
-
     /** Ends all doubts, because the replica has caught up. */
     void settle() {
         unsettled = List.of();

@@ -222,8 +222,7 @@ final class RaftLinks implements Transport {
 
     private boolean needsHistory(ReplicaId to, Member member, RaftMessage message) {
         return RaftFrame.isFromLeader(message)
-                && (followers == null || !followers.isVerified(new RaftMember(to), member))
-                && host.sharesHistory();
+                && (followers == null || !followers.isVerified(new RaftMember(to), member));
     }
 
     /* MicroRaft repeats a lost request only after a second, so the latest frame waits for a full lane. */

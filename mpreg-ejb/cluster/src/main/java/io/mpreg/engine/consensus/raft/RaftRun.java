@@ -195,10 +195,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         if (history.doubts(theirs, binding, message instanceof InstallSnapshotRequest)) {
             return host.age().inspect(RaftMember.nodes(node.remoteMembers()));
         }
-        // Without the numbers of the elections, only the stamp shows that a term was won again.
-        return !host.sharesHistory() && history.hadReached(message.getTerm())
-                ? host.age().inspect(List.of(RaftMember.nodeOf(message.getSender())))
-                : Finding.INTACT;
+        return Finding.INTACT;
     }
 
     private void deliver(RaftFrame frame) {
@@ -391,7 +388,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                         RaftMember.ids(members.getMembers()),
                         behind,
                         placement,
-                        host.sharesHistory() ? history.outline(members.getLogIndex()) : List.of());
+                        history.outline(members.getLogIndex()));
         if (leads != (announced != null && announced.leading())) {
             LOG.log(
                     Logger.Level.INFO,
@@ -434,10 +431,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                                                 out -> {
                                                     machine.snapshot().write(out);
                                                     placement.write(out);
-                                                    if (host.sharesHistory()) {
-                                                        TermSpan.writeLast(
-                                                                out, history.upTo(index));
-                                                    }
+                                                    TermSpan.writeLast(out, history.upTo(index));
                                                 }),
                                         false)));
     }
@@ -455,10 +449,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
 
     @Override
     public Object getNewTermOperation() {
-        byte[] election =
-                host.sharesHistory()
-                        ? BinaryWriter.record(out -> out.number(host.tokens().getAsLong()))
-                        : new byte[0];
+        byte[] election = BinaryWriter.record(out -> out.number(host.tokens().getAsLong()));
         return new EntryHandle(new EntryContent(EntryContent.Kind.NEW_TERM, election, List.of()));
     }
 

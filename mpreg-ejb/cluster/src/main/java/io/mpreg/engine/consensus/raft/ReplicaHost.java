@@ -1,7 +1,6 @@
 package io.mpreg.engine.consensus.raft;
 
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.spi.GroupStatus;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.memory.MemoryAccount;
@@ -42,14 +41,8 @@ public record ReplicaHost(
     /** Returns whether a group gets a proxy if one of its nodes stops in order now. */
     public boolean allowsProxy(ReplicaIdentity replica) {
         return replica.size() == 3
-                && cluster.releaseGate().hasReached(ReleaseLevel.V0_5)
                 && !cluster.standing().quorum().isSeated()
                 && cluster.standing().expected().size() == 2
                 && elastic.test(replica.group());
-    }
-
-    /** Returns whether all nodes know the {@link LogHistory} in frames, entries and snapshots. */
-    boolean sharesHistory() {
-        return cluster.releaseGate().hasReached(ReleaseLevel.V0_5);
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
  * @param membersIndex the log index of the committed members
  * @param members the voters, and a replica that is being filled
  * @param behind the nodes that are silent or catching up; only a leader knows them
- * @param history the committed terms of its log; empty below the release level 0.5
+ * @param history the committed terms of its log
  */
 public record GroupStatus(
         String id,

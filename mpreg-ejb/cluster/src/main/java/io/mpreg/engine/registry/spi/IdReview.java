@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The note that other stores may have the ids of a node's workflows, with the node's id as its key.
- * Its value is a stamp of the cluster's clock. It needs the level 0.5.
+ * Its value is a stamp of the cluster's clock.
  */
 public final class IdReview {
     private static final DefinitionKind KIND = DefinitionKind.of("id review");

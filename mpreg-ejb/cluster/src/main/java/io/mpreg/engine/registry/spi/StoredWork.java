@@ -13,8 +13,7 @@ public record StoredWork(long millis) {
     public static final DefinitionKind KIND = DefinitionKind.of("workflow ids");
 
     /**
-     * The mark of a node that may have open workflows. It is the only one that 0.4.0 writes, and
-     * its nodes take any mark for it.
+     * The mark of a node that may have open workflows. It is the only one that 0.4.0 has stored.
      */
     public static final StoredWork OPEN = new StoredWork(Long.MAX_VALUE);
 

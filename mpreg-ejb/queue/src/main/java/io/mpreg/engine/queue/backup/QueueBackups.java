@@ -8,7 +8,6 @@ import io.mpreg.engine.backup.BackupBlock;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.Permissions;
@@ -19,7 +18,6 @@ import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.TopicPattern;
@@ -241,10 +239,6 @@ public final class QueueBackups {
                 .flatMap(List::stream)
                 .map(TopicPattern::of)
                 .forEach(by::authorizeSubscription);
-        if (head.cursors().stream().anyMatch(one -> one.length > StreamStore.MAX_CURSOR_BYTES)) {
-            String feature = "stream '" + queue + "' with its many waiting messages";
-            cluster.ifPresent(one -> one.releaseGate().require(ReleaseLevel.V0_5, feature));
-        }
         return atOwner(step)
                 .map(session -> Way.valueOf(session.first.fields().text("way")))
                 .orElse(Way.CREATE);

@@ -134,7 +134,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
                 new LiveStream(
                         new StreamContext(
                                 this, shared.store, log, shared.workers, shared.platform.clock()));
-        state.beginStream(log, shared.upgraded);
+        state.beginStream(log);
         stream = begun;
         return begun;
     }

@@ -22,7 +22,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -64,9 +63,6 @@ public final class QueueContext {
     /** The limit of a journal, which is the same for the replicas. */
     final LongSupplier journalBytes;
 
-    /** Whether all nodes know the formats of 0.5: receipts, and cursors in several records. */
-    final BooleanSupplier upgraded;
-
     /** The bytes that were read ahead and are not delivered yet. */
     public final BoundedCounter readAhead;
 
@@ -100,9 +96,7 @@ public final class QueueContext {
             Monitor monitor,
             QueueStore store,
             MemoryBudget memory,
-            boolean clustered,
-            BooleanSupplier upgraded) {
-        this.upgraded = upgraded;
+            boolean clustered) {
         this.settings = settings;
         this.node = node;
         this.platform = platform;
@@ -147,7 +141,6 @@ public final class QueueContext {
         this.moves = own.moves;
         this.suspects = own.suspects;
         this.journalBytes = own.journalBytes;
-        this.upgraded = own.upgraded;
         this.stopping = own.stopping;
         this.beyondLimits = own.beyondLimits;
         this.memory = own.memory;

@@ -55,7 +55,7 @@ public record QueueSend(
 
     /**
      * Returns this send with a key for its id, unless its guarantee needs none. The queue's own
-     * deduplication applies too. An owner of 0.4.0 ignores that key.
+     * deduplication applies too.
      */
     public QueueSend once() {
         Guarantee guarantee = terms.guarantee();

@@ -45,8 +45,7 @@ public final class ReceiptBook {
 
     /** Returns whether a queue keeps receipts. Those of a MEMORY queue would outlast messages. */
     public static boolean isKeptBy(LiveQueue queue) {
-        return queue.settings().durability() != Durability.MEMORY
-                && queue.shared().upgraded.getAsBoolean();
+        return queue.settings().durability() != Durability.MEMORY;
     }
 
     /** Looks up a message for some groups, or a dead letter with its cause. */

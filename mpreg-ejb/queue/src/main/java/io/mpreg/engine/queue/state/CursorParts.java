@@ -52,18 +52,14 @@ final class CursorParts {
         this.group = group;
     }
 
-    /**
-     * Returns the write of a cursor's present state.
-     *
-     * @param mayBeLarge as in {@link GroupCursor#toBytes(long, boolean)}
-     */
-    StreamGroups.Write write(GroupFeed feed, long highestEpoch, boolean mayBeLarge) {
+    /** Returns the write of a cursor's present state. */
+    StreamGroups.Write write(GroupFeed feed, long highestEpoch) {
         GroupCursor cursor = feed.cursor();
         byte[] changes = cursor.isSmall() ? null : cursor.changes(highestEpoch);
         byte[] head =
                 changes != null && changes.length <= MAX_CHANGE_BYTES
                         ? head(changes)
-                        : snapshot(cursor, highestEpoch, mayBeLarge);
+                        : snapshot(cursor, highestEpoch);
         List<Integer> obsolete = List.copyOf(retired);
         retired.clear();
         Map<Integer, byte[]> parts = unstored.isEmpty() ? Map.of() : new TreeMap<>(unstored);
@@ -71,11 +67,11 @@ final class CursorParts {
     }
 
     /** Encodes the whole cursor, and returns its head. */
-    private byte[] snapshot(GroupCursor cursor, long highestEpoch, boolean mayBeLarge) {
+    private byte[] snapshot(GroupCursor cursor, long highestEpoch) {
         retired.addAll(current);
         current.clear();
         unstored.clear();
-        byte[] whole = cursor.toBytes(highestEpoch, mayBeLarge);
+        byte[] whole = cursor.toBytes(highestEpoch);
         cursor.recordChanges(whole.length > StreamStore.MAX_CURSOR_BYTES);
         byte[] changes = cursor.changes(highestEpoch);
         if (changes == null) {

@@ -3,7 +3,6 @@ package io.mpreg.engine.queue.state;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.queue.spi.Failures;
-import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Map;
@@ -27,9 +26,6 @@ public final class GroupCursor {
 
     /** The bit of a count which says that the age is {@link Failures#unreadableSince}. */
     private static final long UNREADABLE = 1 << 16;
-
-    /** The size after which no further failure is written; the longest one still fits. */
-    private static final int LAST_FAILURE_AT = StreamStore.MAX_CURSOR_BYTES - 64;
 
     /** A number of ranges and failures that always fits into one record. */
     private static final int FEW = 256;
@@ -113,22 +109,16 @@ public final class GroupCursor {
         return new Found(cursor, highestEpoch);
     }
 
-    /**
-     * Returns the stored form.
-     *
-     * @param mayBeLarge false while a node of 0.4.0 may have to store it, in one record. {@link
-     *     GroupFeed} then sees to it that the open offsets fit, and the latest failures wait for
-     *     room.
-     */
+    /** Returns the stored form. */
     @SuppressWarnings("EnumOrdinal") // The order of the constants is part of the format.
-    public byte[] toBytes(long highestEpoch, boolean mayBeLarge) {
+    public byte[] toBytes(long highestEpoch) {
         return BinaryWriter.record(
                 out -> {
                     out.octet(VERSION).octet(standing.ordinal()).flag(group.isPresent());
                     group.ifPresent(out::text);
                     out.number(epoch).number(highestEpoch).number(missed).number(untold);
                     open.write(out);
-                    writeFailures(out, mayBeLarge ? Integer.MAX_VALUE : LAST_FAILURE_AT);
+                    writeFailures(out);
                 });
     }
 
@@ -148,7 +138,7 @@ public final class GroupCursor {
         }
         changes.missed = missed;
         changes.untold = untold;
-        return changes.toBytes(highestEpoch, true);
+        return changes.toBytes(highestEpoch);
     }
 
     /** Brings a snapshot up to date with its changes. */
@@ -160,12 +150,9 @@ public final class GroupCursor {
         untold = later.untold;
     }
 
-    private void writeFailures(BinaryWriter out, int lastAt) {
+    private void writeFailures(BinaryWriter out) {
         long last = 0;
         for (Map.Entry<Long, Failures> one : failures.entrySet()) {
-            if (out.size() > lastAt) {
-                return;
-            }
             Failures failed = one.getValue();
             out.number(one.getKey() - last)
                     .number(

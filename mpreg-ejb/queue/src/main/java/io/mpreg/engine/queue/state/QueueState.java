@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -185,10 +184,8 @@ public final class QueueState {
     }
 
     /** Makes the queue a stream, to which no limit of depth or bytes applies. */
-    public void beginStream(StreamStore store, BooleanSupplier largeCursors) {
-        feeds =
-                new StreamFeeds(
-                        copies, groups, deliveries, intake, step, counters, store, largeCursors);
+    public void beginStream(StreamStore store) {
+        feeds = new StreamFeeds(copies, groups, deliveries, intake, step, counters, store);
         streamGroups = new StreamGroups(name, copies, groups, deliveries, holds, step, feeds);
         groups.beginStream();
         capacity.liftLimits();

@@ -23,9 +23,6 @@ public final class StreamFeeds {
 
     final StreamStore store;
 
-    /** Whether all nodes can store a cursor that exceeds one record. */
-    final BooleanSupplier largeCursors;
-
     private final BooleanSupplier mayWiden;
 
     /** The offset behind the last message that the groups may load. */
@@ -58,10 +55,8 @@ public final class StreamFeeds {
             MessageIntake intake,
             QueueStep step,
             QueueCounters counters,
-            StreamStore store,
-            BooleanSupplier largeCursors) {
-        this.largeCursors = largeCursors;
-        this.mayWiden = () -> largeCursors.getAsBoolean() && deliveries.memory.isAmple();
+            StreamStore store) {
+        this.mayWiden = deliveries.memory::isAmple;
         this.store = store;
         this.copies = copies;
         this.groups = groups;

@@ -247,11 +247,10 @@ public final class StreamGroups {
      */
     public List<Write> takeChanged(boolean all) {
         List<Write> writes = new ArrayList<>(1);
-        boolean mayBeLarge = feeds.largeCursors.getAsBoolean();
         forEachCursor(
                 (number, feed) -> {
                     if (feed.takeChange() || all) {
-                        writes.add(partsOf(number).write(feed, highestEpoch, mayBeLarge));
+                        writes.add(partsOf(number).write(feed, highestEpoch));
                     }
                 });
         return writes;
@@ -348,8 +347,7 @@ public final class StreamGroups {
     /** Returns all cursors in their stored form. */
     public List<byte[]> export() {
         List<byte[]> all = new ArrayList<>();
-        boolean mayBeLarge = feeds.largeCursors.getAsBoolean();
-        forEachCursor((number, feed) -> all.add(feed.cursor().toBytes(highestEpoch, mayBeLarge)));
+        forEachCursor((number, feed) -> all.add(feed.cursor().toBytes(highestEpoch)));
         return all;
     }
 

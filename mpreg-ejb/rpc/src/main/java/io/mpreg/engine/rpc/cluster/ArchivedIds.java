@@ -25,7 +25,6 @@ import java.util.stream.IntStream;
 /**
  * The copies of the hashes of other nodes' archived ids. There may be millions, which are too many
  * for the catalog. So that has only the version of each archive, and the members fetch the hashes.
- * An archive exists only at the level 0.5.
  *
  * <p><b>Threads.</b> Thread-safe; no method blocks.
  */

@@ -4,7 +4,6 @@ import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Belonging;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.registry.spi.IdReview;
 import io.mpreg.engine.registry.spi.Registry;
@@ -68,11 +67,8 @@ public final class IdReviews {
         cluster.workers().repeat(TICK, () -> tick(notes));
     }
 
-    /** Returns this node's belonging. Below the level 0.5 there is no note to wait for. */
     public Belonging belonging() {
-        return cluster.releaseGate().hasReached(ReleaseLevel.V0_5)
-                ? cluster.standing().belonging()
-                : Belonging.SURE;
+        return cluster.standing().belonging();
     }
 
     /** Returns the stamp of the review that is due; 0 if none is. */

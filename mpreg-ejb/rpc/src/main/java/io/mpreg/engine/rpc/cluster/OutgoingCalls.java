@@ -5,7 +5,6 @@ import io.mpreg.engine.cluster.MemberOutboxes;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.OutboxFrame;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.rpc.provider.Attempt;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
@@ -43,12 +42,6 @@ final class OutgoingCalls {
     }
 
     void start(RemoteProvider provider, Attempt attempt) {
-        if (attempt.invocation().isInquiry()
-                && !cluster.releaseGate().hasReached(ReleaseLevel.V0_5)
-                && cluster.release(provider.member()).isBelow(ReleaseLevel.V0_5)) {
-            attempt.end(AttemptEnd.unknown("node '" + provider.node() + "' runs release 0.4.0"));
-            return;
-        }
         Call call = new Call(numbers.incrementAndGet(), provider, attempt);
         provider.opened();
         open.put(call.number, call);

@@ -57,14 +57,11 @@ record RequestQuery(Kind kind, String id, Caller caller, String detail) {
         WATCH,
         /** Whether a signal has to follow one that the node keeps. */
         EARLIER_SIGNAL,
-        /**
-         * Whether the node keeps a signal for the workflow, with the name in the detail. It needs
-         * the level 0.5.
-         */
+        /** Whether the node keeps a signal for the workflow, with the name in the detail. */
         KEPT_SIGNAL,
-        /** Compares a workflow with the copy in the detail. It needs the level 0.5. */
+        /** Compares a workflow with the copy in the detail. */
         COPY,
-        /** The ids of open workflows after the one in the detail. It needs the level 0.5. */
+        /** The ids of open workflows after the one in the detail. */
         OPEN_IDS,
         /** Stores the request in the detail, if the node has its listener. */
         TAKE_OVER
@@ -74,7 +71,7 @@ record RequestQuery(Kind kind, String id, Caller caller, String detail) {
         this(kind, id, by.caller(), "");
     }
 
-    /** Returns the question that carries a decision, in the form of release 0.4 if it has one. */
+    /** Returns the question that carries a decision. */
     static RequestQuery of(EncodedDecision decision, String id, Caller by) {
         return switch (decision.kind()) {
             case TRY_NOW -> new RequestQuery(Kind.RETRY, id, by, "");

@@ -2,7 +2,6 @@ package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.peer.WorkflowPeers;
@@ -41,9 +40,6 @@ public final class SignalSearch {
      * current.
      */
     public CompletableFuture<Optional<String>> find(SignalAddress address, boolean strict) {
-        if (!cluster.releaseGate().hasReached(ReleaseLevel.V0_5)) {
-            return CompletableFuture.completedFuture(Optional.empty());
-        }
         RequestQuery query =
                 new RequestQuery(
                         RequestQuery.Kind.KEPT_SIGNAL,

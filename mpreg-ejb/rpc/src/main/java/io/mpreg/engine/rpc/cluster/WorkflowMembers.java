@@ -7,7 +7,6 @@ import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.rpc.provider.LateValues;
 import io.mpreg.engine.rpc.provider.RunningSteps;
 import io.mpreg.engine.rpc.provider.StepQuery;
@@ -108,9 +107,7 @@ public final class WorkflowMembers {
      */
     CompletableFuture<Optional<LateValues.Found>> lateValue(String key) {
         List<CompletableFuture<Optional<LateValues.Found>>> answers =
-                others().filter(any -> cluster.releaseGate().hasReached(ReleaseLevel.V0_5))
-                        .map(member -> cluster.questions().ask(member, VALUE, key))
-                        .toList();
+                others().map(member -> cluster.questions().ask(member, VALUE, key)).toList();
         return Futures.allOf(answers)
                 .thenApply(
                         all ->

@@ -3,18 +3,15 @@ package io.mpreg.engine.rpc.durable;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
-import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.Signal;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.graph.Graph;
-import io.mpreg.engine.rpc.history.ResultPublication;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.workflow.EndSender;
-import io.mpreg.wire.rpc.FlowFields;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -75,8 +72,7 @@ public final class KeptCalls {
     }
 
     /** Validates and encodes a request. */
-    public CallDraft draft(
-            RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
+    public CallDraft draft(RpcRequest request, ClientContext caller) {
         OpenRequests requests = services.requests();
 
         Graph graph = requests.check(request, caller);
@@ -85,12 +81,11 @@ public final class KeptCalls {
         request.onEnd().ifPresent(target -> EndSender.authorize(target, caller));
         StoredCall call =
                 StoredCall.of(
-                        forAllNodes(request),
+                        request,
                         requests.identify(request, caller),
                         caller,
                         clock.getAsLong(),
-                        waits ? Optional.of(services.moments().get()) : Optional.empty(),
-                        publication);
+                        waits ? Optional.of(services.moments().get()) : Optional.empty());
         // An outbox may bring a committed start after its deadline. Such a workflow ends as
         // expired, so that onEnd tells its starter.
         Duration timeout =
@@ -100,29 +95,7 @@ public final class KeptCalls {
                                 call.undoesOnPurpose()
                                         ? request
                                         : requests.withinDeadline(request));
-        if (call.undoesOnPurpose()) {
-            services.workflows()
-                    .level()
-                    .requireNoOlderNode(
-                            "a workflow of edition 0.5 ("
-                                    + EditionOption.UNDO_ON_PURPOSE.key()
-                                    + ")");
-        }
-        if (call.keepsResult()) {
-            services.workflows()
-                    .level()
-                    .requireNoOlderNode(
-                            "a workflow of edition 0.5 (" + EditionOption.KEEP_RESULTS.key() + ")");
-        }
         return new CallDraft(call, caller, timeout);
-    }
-
-    /* An older node that took the workflow over would skip or fail a step that has begun here. */
-    private RpcRequest forAllNodes(RpcRequest request) {
-        return FlowFields.absentIsNull(request.headers())
-                        && services.workflows().level().hasOlderNode()
-                ? request.headers(FlowFields.withAbsentIsNull(request.headers(), false))
-                : request;
     }
 
     /** Decodes the draft of another node. */
@@ -135,14 +108,9 @@ public final class KeptCalls {
                 services.host().settings().timeoutOf(call.request()));
     }
 
-    /**
-     * Stores a request. Once the future yields the id, the request will run even after a crash.
-     *
-     * @param publication the publication of the command's value, made before the request ends
-     */
-    public CompletableFuture<String> submit(
-            RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
-        CallDraft draft = draft(request, caller, publication);
+    /** Stores a request. Once the future yields the id, the request will run even after a crash. */
+    public CompletableFuture<String> submit(RpcRequest request, ClientContext caller) {
+        CallDraft draft = draft(request, caller);
         return storeOf(draft).submit(draft);
     }
 
@@ -151,13 +119,13 @@ public final class KeptCalls {
      * request continues.
      */
     public CompletableFuture<RpcResult> execute(RpcRequest request, ClientContext caller) {
-        CallDraft draft = draft(request, caller, Optional.empty());
+        CallDraft draft = draft(request, caller);
         return storeOf(draft).execute(draft);
     }
 
     /** Fails as {@link #submit} would fail now, and stores nothing. */
     public void check(RpcRequest request, ClientContext caller) {
-        own.check(draft(request, caller, Optional.empty()));
+        own.check(draft(request, caller));
     }
 
     /** Stops running requests; open requests resume at the next start. */

@@ -290,8 +290,8 @@ public final class History {
     }
 
     /**
-     * Returns whether a saga of an older edition waits for a try of a step that it cannot undo. A
-     * node of 0.4.0 would call that step again instead.
+     * Returns whether a saga of an older edition waits for a try of a step that it cannot undo. One
+     * that is still in the format of 0.4.0 calls that step again instead.
      */
     public boolean awaitsLateValue(CommandPlan step) {
         return !onPurpose

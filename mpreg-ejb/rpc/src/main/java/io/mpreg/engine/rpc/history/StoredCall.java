@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param since the time of acceptance, in milliseconds since the epoch
  * @param moment its place among the publications of the submitter's node, if it waits for events
  * @param digest the SHA-256 of the commands, and of the target of the result
- * @param publication the publication of its single command's value
+ * @param publication the publication of its value, if 0.4.0 has stored it for a call by topic
  * @param payload the encoding of the other components
  * @param oneEventEach false if one event ends the waits of consecutive steps, as in all that 0.3.0
  *     stored
@@ -74,8 +74,7 @@ public record StoredCall(
             RequestIdentity identity,
             ClientContext by,
             long now,
-            Optional<Moment> moment,
-            Optional<ResultPublication> publication) {
+            Optional<Moment> moment) {
         Map<String, @Nullable Object> object =
                 new CallWriter(by.codec())
                         .of(
@@ -92,7 +91,6 @@ public record StoredCall(
                     object.putIfAbsent(WorkflowOptions.ONE_EVENT_EACH, true);
                 });
         object.put("caller", Caller.FORM.json(by.caller()));
-        publication.ifPresent(to -> object.put("publish", PUBLICATION.json(to)));
         return read(Payload.json(Json.write(object)));
     }
 

@@ -47,7 +47,7 @@ public final class StoredStarts {
         gapUntil = Math.max(gapUntil, gap.until());
     }
 
-    /** Returns false for a workflow that a node of 0.4.0 can still read. */
+    /** Returns false for a workflow that is still in the format of 0.4.0. */
     public boolean areStored() {
         return stored;
     }

@@ -33,7 +33,7 @@ public record MoveStep(
         RELEASE,
         /** The only step for a request that has ended. */
         RESULT,
-        /** The only step for a block of the archive. It needs the level 0.5. */
+        /** The only step for a block of the archive. */
         ARCHIVE
     }
 

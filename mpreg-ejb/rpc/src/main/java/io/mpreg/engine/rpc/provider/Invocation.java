@@ -28,7 +28,7 @@ import java.util.Set;
  * @param measured whether the provider reports a {@link Measurement}
  * @param step whether it is the try of a workflow, whose time begins when its function does
  * @param queued whether it is a try from the function's queue, which counts as a step too
- * @param terms those of a workflow's try; empty for other calls, and from a node of 0.4.0
+ * @param terms those of a workflow's try; empty for other calls
  */
 public record Invocation(
         String requestId,

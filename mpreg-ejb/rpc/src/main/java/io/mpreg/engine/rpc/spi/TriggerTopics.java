@@ -12,7 +12,7 @@ import java.util.function.Function;
  * The topics whose publications call functions.
  *
  * @param clients creates a pub/sub client for a context
- * @param queues returns the queue of a function; empty while the cluster may have a node of 0.4.0
+ * @param queues returns the queue of a function; empty on a node without pub/sub
  * @param enabled whether publications call functions; if not, route explanations give the reason
  * @param maxHops the number of calls after which a circle is stopped
  */

@@ -1,6 +1,5 @@
 package io.mpreg.engine.rpc.trigger;
 
-import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
@@ -25,9 +24,9 @@ import java.time.format.DateTimeParseException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The calls by topic that were stored as workflows, at a provider that retries. A workflow would
- * give such a call one try, so the provider moves it into the function's queue instead of running
- * it. The workflow waits while the cluster has no such queues.
+ * The calls by topic that 0.4.0 has stored as workflows, at a provider that retries. A workflow
+ * would give such a call one try, so the provider moves it into the function's queue instead of
+ * running it.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -51,9 +50,7 @@ final class CallsFrom040 {
         CompletableFuture.completedFuture(call)
                 .thenCompose(
                         stored ->
-                                inlet.add(
-                                        triggers.queue(function).orElseThrow(this::tooEarly),
-                                        message(stored)))
+                                inlet.add(triggers.queue(function).orElseThrow(), message(stored)))
                 .whenComplete(
                         (moved, failure) -> {
                             if (failure == null) {
@@ -69,14 +66,6 @@ final class CallsFrom040 {
                             }
                         });
         return true;
-    }
-
-    private MpregException tooEarly() {
-        return MpregException.of(
-                ErrorCode.PROVIDER_UNREACHABLE,
-                "the retries of function '"
-                        + function
-                        + "' need the release level 0.5, and its guaranteed messages wait until then; upgrade all nodes, or set mpreg.client.long-retries to false");
     }
 
     /* EXACTLY_ONCE, because a workflow repeats an attempt whose end it has not stored. */

@@ -5,7 +5,6 @@ import io.mpreg.engine.pubsub.spi.FunctionQueue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +33,6 @@ final class QueueAttachment {
 
     // Used by one round at a time.
     private @Nullable Long subscribedAt;
-    private @Nullable CompletableFuture<?> saved;
 
     QueueAttachment(TopicTriggers triggers, TriggerCall call, boolean retries) {
         this.triggers = triggers;
@@ -49,7 +47,7 @@ final class QueueAttachment {
             return;
         }
         try {
-            triggers.queue(call.descriptor.name()).ifPresentOrElse(this::keep, this::saveFor040);
+            triggers.queue(call.descriptor.name()).ifPresent(this::keep);
         } catch (MpregException e) {
             triggers.warnOfNoQueue(call.descriptor.name(), e);
         } finally {
@@ -95,14 +93,6 @@ final class QueueAttachment {
             } else {
                 fresh.open();
             }
-        }
-    }
-
-    private void saveFor040() {
-        if (saved == null || saved.isCompletedExceptionally()) {
-            saved =
-                    triggers.saveFor040(call.descriptor.spec(), call.provider.caller())
-                            .toCompletableFuture();
         }
     }
 

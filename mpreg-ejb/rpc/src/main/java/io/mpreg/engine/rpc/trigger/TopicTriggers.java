@@ -21,11 +21,9 @@ import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.history.ResultPublication;
 import io.mpreg.engine.rpc.provider.Attempt;
 import io.mpreg.engine.rpc.provider.FunctionDescriptor;
-import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.TriggerTopics;
@@ -33,7 +31,6 @@ import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.text.LogText;
-import io.mpreg.wire.transaction.RefusalKind;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -65,7 +62,6 @@ public final class TopicTriggers {
 
     final RpcHost host;
     final OpenRequests requests;
-    private final Supplier<KeptCalls> durable;
     private final ClientContext own;
     final Scheduler workers;
     private final RateLimit warnings;
@@ -86,11 +82,7 @@ public final class TopicTriggers {
      * @param own the node's own context
      */
     public TopicTriggers(
-            RpcHost host,
-            OpenRequests requests,
-            Supplier<KeptCalls> durable,
-            TriggerTopics topics,
-            ClientContext own) {
+            RpcHost host, OpenRequests requests, TriggerTopics topics, ClientContext own) {
         this.topics = topics;
         this.own = own;
         this.host = host;
@@ -98,7 +90,6 @@ public final class TopicTriggers {
                 new Scheduler(host.platform().workers(), host.platform(), requests::isClosed);
         this.warnings = new RateLimit(Duration.ofMinutes(1), host.platform().clock()::nanos);
         this.requests = requests;
-        this.durable = durable;
         requests.callerTopics().connect(this::client);
     }
 
@@ -128,18 +119,9 @@ public final class TopicTriggers {
         return kept;
     }
 
-    CompletionStage<?> saveFor040(FunctionSpec spec, Caller provider) {
-        return stored.isPresent()
-                ? stored.get().save(spec, provider)
-                : CompletableFuture.completedFuture(true);
-    }
-
     /** Stores a call for a publisher's node that knows no queue of the function. */
     CompletionStage<?> store(TriggerCall call, UnifiedMessage message) {
-        FunctionQueue queue = queue(call.descriptor.name()).orElse(null);
-        if (queue == null) {
-            return submitFor040(call, message);
-        }
+        FunctionQueue queue = queue(call.descriptor.name()).orElseThrow();
         synchronized (inlets) {
             inlets.values().removeIf(QueueInlet::isIdle);
             return inlets.computeIfAbsent(call.descriptor.name(), any -> call.inlet)
@@ -152,36 +134,6 @@ public final class TopicTriggers {
         return retries && topics.enabled() && !storedPatterns(spec).isEmpty()
                 ? new CallsFrom040(this, spec)::take
                 : attempt -> false;
-    }
-
-    /** Stores a call as a workflow, as 0.4.0 does. */
-    private CompletionStage<?> submitFor040(TriggerCall call, UnifiedMessage message) {
-        if (call.circles.stops(message)) {
-            return CompletableFuture.completedFuture("");
-        }
-        return CompletableFuture.completedFuture(message)
-                .thenCompose(
-                        one ->
-                                durable.get()
-                                        .submit(
-                                                call.request(one),
-                                                call.caller(one),
-                                                call.publication(
-                                                        one, call.descriptor.spec().publishTo())))
-                .exceptionally(
-                        failure -> {
-                            MpregException why = OpenRequest.failure(failure);
-                            if (!RefusalKind.isFinal(
-                                    why,
-                                    ErrorCode.NOT_FOUND,
-                                    ErrorCode.UNKNOWN_FUNCTION,
-                                    ErrorCode.CONVERSION,
-                                    ErrorCode.PROTOCOL)) {
-                                throw why;
-                            }
-                            call.lost(message, why);
-                            return "";
-                        });
     }
 
     Optional<FunctionQueue> queue(String function) {
@@ -212,28 +164,25 @@ public final class TopicTriggers {
      * Gives a new provider's function its queue at once, unless that would wait for the cluster. It
      * blocks.
      */
-    public void bind(FunctionSpec spec, Caller provider) {
+    public void bind(FunctionSpec spec) {
         List<String> patterns = storedPatterns(spec);
         if (patterns.isEmpty() || !topics.enabled()) {
             return;
         }
         try {
-            FunctionQueue queue = queue(spec.name()).orElse(null);
-            if (queue == null) {
-                var unused = saveFor040(spec, provider);
-            } else if (queue.isCurrent()) {
-                queue.bind(patterns, spec.publishTo());
-            }
+            queue(spec.name())
+                    .filter(FunctionQueue::isCurrent)
+                    .ifPresent(queue -> queue.bind(patterns, spec.publishTo()));
         } catch (MpregException e) {
             warnOfNoQueue(spec.name(), e);
         }
     }
 
     /** Works like {@link #bind}, without blocking. */
-    public CompletableFuture<?> bindAsync(FunctionSpec spec, Caller provider) {
+    public CompletableFuture<?> bindAsync(FunctionSpec spec) {
         return spec.topics().isEmpty()
                 ? CompletableFuture.completedFuture(true)
-                : CompletableFuture.runAsync(() -> bind(spec, provider), workers);
+                : CompletableFuture.runAsync(() -> bind(spec), workers);
     }
 
     /**

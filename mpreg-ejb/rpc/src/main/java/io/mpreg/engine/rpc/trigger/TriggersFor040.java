@@ -20,17 +20,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * The triggers in the registry, by which the nodes of 0.4.0 store calls as workflows while a
- * function has no provider. They serve until the cluster has the release level 0.5. Then each
- * becomes the queue of its function.
+ * The triggers that 0.4.0 has stored in the registry, which keep the calls of a function while it
+ * has no provider. Each becomes the queue of its function.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -107,26 +104,6 @@ final class TriggersFor040 implements StandIns {
 
     boolean has(String function) {
         return known.containsKey(function);
-    }
-
-    /** Stores the topics of a provider. One without topics ends the trigger. */
-    CompletionStage<?> save(FunctionSpec spec, Caller provider) {
-        return registry.maintain(
-                KIND,
-                spec.name(),
-                present -> {
-                    Set<String> nodes = new TreeSet<>(Set.of(triggers.host.node().node()));
-                    present.ifPresent(found -> nodes.addAll(FORM.fromBytes(found.value()).nodes));
-                    return spec.topics().isEmpty()
-                            ? Optional.empty()
-                            : Optional.of(
-                                    FORM.toBytes(
-                                            new Stored(
-                                                    spec.topics(),
-                                                    spec.publishTo(),
-                                                    provider,
-                                                    List.copyOf(nodes))));
-                });
     }
 
     /* The trigger goes a round after its queue has come, so that no publication misses both. */

@@ -415,16 +415,6 @@ public final class OutgoingMoves {
         CompletableFuture<?> run() {
             return whenIdle(
                             () -> {
-                                if (!store.services.level().isReached()
-                                        && LoadedCall.of(
-                                                        store.request(resident.ref), store.services)
-                                                .history(resident, store)
-                                                .starts
-                                                .areStored()) {
-                                    // It began before this node joined, and a node of 0.4.0 could
-                                    // not read it.
-                                    return DONE;
-                                }
                                 resident.halt = over;
                                 return send(Kind.OFFER, resident.ref).thenCompose(this::offered);
                             })

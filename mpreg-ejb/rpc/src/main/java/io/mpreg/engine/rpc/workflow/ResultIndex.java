@@ -148,7 +148,7 @@ final class ResultIndex {
                             store::onWorker);
         }
         EndedWorkflow workflow = summary(id, since, end);
-        return !mayArchive() || archive.isFull(workflow.origin().share())
+        return archive.isFull(workflow.origin().share())
                 ? CompletableFuture.completedFuture(false)
                 : archive.store(List.of(new ArchiveBlock.Item(workflow, Optional.of(record))))
                         .thenRunAsync(this::trim, store::onWorker)
@@ -161,15 +161,11 @@ final class ResultIndex {
      */
     CompletableFuture<Boolean> adopt(ArchiveBlock block) {
         boolean known = archive.has(block.id());
-        return known || !mayArchive() || archive.isFull(block.group().share())
+        return known || archive.isFull(block.group().share())
                 ? CompletableFuture.completedFuture(known)
                 : archive.store(block)
                         .thenRunAsync(this::trim, store::onWorker)
                         .thenApply(stored -> true);
-    }
-
-    private boolean mayArchive() {
-        return store.services.level().isReached();
     }
 
     /** Lets a result go in its turn. */
@@ -244,7 +240,7 @@ final class ResultIndex {
             List<Entry> surplus = surplus();
             if (!surplus.isEmpty()) {
                 archiving = true;
-                // Only an assembled node knows the level of its cluster.
+                // Not before the node is assembled, so that its own store has been recovered.
                 var unused =
                         store.services
                                 .peers()
@@ -276,21 +272,18 @@ final class ResultIndex {
         return oldest;
     }
 
-    /* A node of 0.4.0 cannot read a block, so beside one the surplus is dropped, as it is there. */
     private CompletableFuture<?> moveToArchive(List<Entry> surplus) {
-        return !mayArchive()
-                ? CompletableFuture.completedFuture(true)
-                : archive.store(
-                        surplus.stream()
-                                .map(
-                                        entry ->
-                                                new ArchiveBlock.Item(
-                                                        entry.workflow,
-                                                        entry.workflow.keepsResult()
-                                                                ? record(entry)
-                                                                : Optional.empty()))
-                                .filter(item -> entry(item.workflow().id()).isPresent())
-                                .toList());
+        return archive.store(
+                surplus.stream()
+                        .map(
+                                entry ->
+                                        new ArchiveBlock.Item(
+                                                entry.workflow,
+                                                entry.workflow.keepsResult()
+                                                        ? record(entry)
+                                                        : Optional.empty()))
+                        .filter(item -> entry(item.workflow().id()).isPresent())
+                        .toList());
     }
 
     /* After a failure the entries stay, and the next end or sweep tries again. */

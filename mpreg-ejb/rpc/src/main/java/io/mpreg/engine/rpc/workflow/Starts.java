@@ -60,14 +60,8 @@ final class Starts {
         this.inherited = !resident.submittedHere && history.starts.count() > 0;
     }
 
-    /**
-     * Returns a new workflow with the starts of its first steps, unless a node of 0.4.0 may have to
-     * run it.
-     */
+    /** Returns a new workflow with the starts of its first steps. */
     static LoadedCall addFirst(LoadedCall call, WorkflowServices services, FunctionTurns turns) {
-        if (!services.level().isReached() && !call.stored().undoesOnPurpose()) {
-            return call;
-        }
         List<Integer> first =
                 ReadySteps.first(call.graph()).stream()
                         .filter(
@@ -214,7 +208,7 @@ final class Starts {
         boolean hasGap =
                 history.starts.areStored()
                         ? resident.uncertainUntil > history.starts.gapUntil()
-                        : services.level().isReached() && calls.running() == 0;
+                        : calls.running() == 0;
         if (hasGap && writer.isIdle()) {
             write(new Fact.Gap(resident.uncertainUntil));
         }

@@ -7,7 +7,6 @@ import io.mpreg.engine.queue.spi.LongRetries;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.fit.WorkflowFit;
 import io.mpreg.engine.rpc.history.ResultPublication;
-import io.mpreg.engine.rpc.peer.ClusterLevel;
 import io.mpreg.engine.rpc.peer.WorkflowPeers;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.DurableSettings;
@@ -40,7 +39,6 @@ public record WorkflowServices(
         WorkflowCounts counts,
         WorkflowFit fit,
         Expectations expectations,
-        ClusterLevel level,
         LongRetries retries,
         Optional<ApplicationOutboxes> outboxes,
         UnknownSteps unknown,

@@ -20,7 +20,6 @@ import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.StreamMark;
-import io.mpreg.wire.queue.Postponements;
 import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.text.LogText;
@@ -71,7 +70,7 @@ final class ForwardedDelivery implements NodeDelivery, DistantConsumer.Delivered
     /** True if the listener has put it into a further buffer. Used by the listener's thread. */
     private boolean buffered;
 
-    /** The value of {@link LocalDelivery#recalls}; negative also if the owner is older. */
+    /** The value of {@link LocalDelivery#recalls}. */
     private final long recalls;
 
     /** A rejected delivery, by its count of earlier recalls and its number. */
@@ -327,11 +326,6 @@ final class ForwardedDelivery implements NodeDelivery, DistantConsumer.Delivered
         Settlements.delay(refusal);
         if (isRecalled() || !settle()) {
             return CompletableFuture.completedFuture(false);
-        }
-        if (Postponements.is(refusal) && attachment.hasOlderOwner()) {
-            attachment.after(refusal.delay(), () -> send(Refusal.release(), Optional.empty()));
-            long millis = refusal.delay().plus(Postponements.GRACE).toMillis();
-            return ask(true, ConsumerChannel.KEEP_ALIVE, out -> out.number(number).number(millis));
         }
         if (recalls >= 0 && Settlements.recalls(refusal)) {
             attachment.recall = new Recall(recalls, number);

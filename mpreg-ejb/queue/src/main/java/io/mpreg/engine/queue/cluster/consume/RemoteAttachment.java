@@ -1,20 +1,16 @@
 package io.mpreg.engine.queue.cluster.consume;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregRequestException;
-import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.stream.StreamStart;
 import io.mpreg.concurrent.CooperativeTask;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.PullGrant;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.queue.ConsumerForms;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -88,17 +84,6 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
 
     /** Asks the owner, and returns a future of its answer. */
     CompletableFuture<Boolean> attach(Seat seat) {
-        if (request.client().longRetries() && hasOlderOwner()) {
-            throw MpregRequestException.field(
-                    ConsumerForms.LONG_RETRIES,
-                    "queue '"
-                            + request.spec().queue()
-                            + "' is on node '"
-                            + link.owner.node()
-                            + "', which is too old for the long retries of edition 0.5; upgrade that node, or set "
-                            + EditionOption.LONG_RETRIES.key()
-                            + " to false");
-        }
         link.attachments.put(number, this);
         AttachRequest attach =
                 new AttachRequest(
@@ -164,7 +149,7 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
         link.tell(ConsumerChannel.CREDIT, number, out -> out.number(deliveries));
     }
 
-    /* The read-ahead is a negative CREDIT entry, which is the format of 0.4.0. */
+    /* The read-ahead is a negative CREDIT entry. */
     @Override
     public CompletionStage<Boolean> readAhead(int deliveries) {
         return link.ask(
@@ -234,16 +219,6 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
     /** Returns whether the owner takes back all deliveries. */
     boolean isAbandoned() {
         return abandoned;
-    }
-
-    /** Returns whether the owner can neither postpone a message nor retry it for long. */
-    boolean hasOlderOwner() {
-        return !context.cluster().releaseGate().hasReached(ReleaseLevel.V0_5)
-                && context.cluster().release(link.owner).isBelow(ReleaseLevel.V0_5);
-    }
-
-    void after(Duration time, Runnable task) {
-        context.workers().after(time, task);
     }
 
     boolean isStopping() {

@@ -9,7 +9,6 @@ import io.mpreg.api.Ulid;
 import io.mpreg.engine.cluster.spi.Catalog;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.live.QueueWriter;
@@ -124,11 +123,6 @@ public final class FullQueues {
                 true);
     }
 
-    /** Returns whether all owners announce, so that copies for them may exceed a limit. */
-    public boolean areAnnounced() {
-        return context.cluster().releaseGate().hasReached(ReleaseLevel.V0_5);
-    }
-
     /** Throws the refusal that another node has announced for a send to its queue. */
     public void check(Member owner, String queue, Supplier<QueueSend> lazy) {
         Verdict verdict = others.isEmpty() ? null : others.get(new Place(owner, queue));
@@ -175,7 +169,7 @@ public final class FullQueues {
                 queue == null
                         || (queue.writer().hasRoom(PLAIN.content().size())
                                 && !queue.writer().isFullOfOrphans());
-        return (!hasRoom || own.containsKey(name)) && areAnnounced() && announce(name);
+        return (!hasRoom || own.containsKey(name)) && announce(name);
     }
 
     private synchronized boolean announce(String name) {

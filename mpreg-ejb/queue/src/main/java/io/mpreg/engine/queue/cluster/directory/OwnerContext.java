@@ -5,7 +5,6 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -90,9 +89,8 @@ public record OwnerContext(
         return MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
     }
 
-    /** Returns whether {@code auto} covers a queue, and all nodes keep that in its definition. */
+    /** Returns whether {@code auto} covers a queue. */
     public boolean marksAuto(String queue) {
-        return shared().settings.replication().isAuto(queue)
-                && cluster().releaseGate().hasReached(ReleaseLevel.V0_5);
+        return shared().settings.replication().isAuto(queue);
     }
 }

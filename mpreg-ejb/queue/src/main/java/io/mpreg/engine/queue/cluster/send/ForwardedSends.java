@@ -47,7 +47,7 @@ public final class ForwardedSends {
     final QueueDirectory directory;
     final QueueCreation creation;
     final SendCarrier carrier;
-    final FullQueues full;
+    private final FullQueues full;
     final Parking parking;
     final AtomicLong epochs;
     final AtomicInteger inFlight = new AtomicInteger();

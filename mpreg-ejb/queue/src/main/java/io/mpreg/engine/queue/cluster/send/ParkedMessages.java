@@ -5,7 +5,6 @@ import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.cluster.send.SendForwarder.Round;
@@ -325,11 +324,7 @@ final class ParkedMessages implements SendForwarder.Route {
         }
         // A commit that stays parked has a deposit. If this node has been away for a
         // while, another one has sent those messages in its name.
-        long deposited =
-                location.replicated()
-                                && context.cluster().releaseGate().hasReached(ReleaseLevel.V0_5)
-                        ? lastCommitted.get() - forwarder.position()
-                        : 0;
+        long deposited = location.replicated() ? lastCommitted.get() - forwarder.position() : 0;
         List<SendBatch.Item> items = new ArrayList<>(oldest.size());
         for (SendBatch.Item item : oldest) {
             QueueSend send = blocksAdditional ? item.send().asAdditional() : item.send();
@@ -342,9 +337,7 @@ final class ParkedMessages implements SendForwarder.Route {
                             send,
                             item.repeat(),
                             firstSender,
-                            (forwarder.position() + items.size() < forcedUntil
-                                            || (item.forced()
-                                                    && parking.carrier.full.areAnnounced()))
+                            (forwarder.position() + items.size() < forcedUntil || item.forced())
                                     && !(send.additional() && TemporaryQueue.isTemporary(target))));
         }
         return parking.carrier.send(owner, new SendBatch(target, 0, 0, true, items));

@@ -265,7 +265,7 @@ final class SendLine {
                                 || commitAhead(waiting.element()).isPresent()))) {
             OpenSend next = waiting.remove();
             batch.add(next);
-            items.add(next.item(sends.full.areAnnounced()));
+            items.add(next.item(true));
             bytes += next.bytes;
         }
         if (batch.isEmpty()) {
