@@ -95,6 +95,13 @@ public enum EditionOption {
     SIGNAL_IDS(false, false, false, true, true),
 
     /**
+     * A {@code cancel} in a joined transaction takes effect with the commit, and is kept for its
+     * workflow as a signal is. If false, it acts at once, unless that transaction has started the
+     * workflow.
+     */
+    CANCEL_JOINS(false, false, false, false, true),
+
+    /**
      * A workflow's result stays for its whole time, by default a week unless it has succeeded, and
      * a kind without room for more is refused. If false, only the id and the state stay beyond
      * {@code mpreg.rpc.durable-results}, and a kind without room loses its oldest ids.

@@ -33,8 +33,9 @@ import org.jspecify.annotations.Nullable;
  * return the stage instead.
  *
  * <p><b>Transactions.</b> The caller's transaction is not propagated, and a rollback does not undo
- * a call. With {@link io.mpreg.api.jta.TransactionMode#JOIN}, {@link #submit} on an injected client
- * takes effect with the caller's commit.
+ * a call. With {@link io.mpreg.api.jta.TransactionMode#JOIN}, {@link #submit}, {@link #signal} and,
+ * from edition 0.6, {@link #cancel} on an injected client take effect with the caller's commit. Its
+ * other operations on one workflow wait briefly for a committed start that is still in the outbox.
  *
  * <p><b>Failure.</b> An invalid graph fails the request with {@link
  * io.mpreg.api.ErrorCode#BAD_GRAPH} before anything runs. A failed command does not fail the
@@ -230,7 +231,14 @@ public interface RpcClient {
      * Cancels a running request, on any node of the cluster. A submitted one lets the running
      * commands with a compensation end, and then undoes all that have succeeded.
      *
-     * @return false if there is none with that id
+     * <p>From edition 0.6, a cancellation in a joined transaction takes effect with the commit. If
+     * its workflow is unknown then, it is kept for a day, or the time in {@code
+     * mpreg.rpc.durable-time}. If the caller may not cancel that workflow, it becomes a dead letter
+     * of the queue {@code unroutable}. In every edition, an injected client also cancels a workflow
+     * whose start is in the caller's transaction or in the application's outbox.
+     *
+     * @return false if there is none with that id, or it has ended; true if it is cancelled, or the
+     *     cancellation waits for the commit or the start
      * @throws io.mpreg.api.MpregUnavailableException if it may be on a node that is away
      */
     boolean cancel(String requestId);

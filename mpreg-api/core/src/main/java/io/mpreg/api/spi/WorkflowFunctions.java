@@ -12,7 +12,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The functions that a node runs itself as steps of a workflow, and the two kinds of workflows that
+ * The functions that a node runs itself as steps of a workflow, and the kinds of workflows that
  * serve other ones. As workflows, these are stored, replicated, moved and saved like any other.
  *
  * @since 0.4
@@ -37,6 +37,20 @@ public final class WorkflowFunctions {
      */
     public static final int SIGNAL_ID = 3;
 
+    /**
+     * Cancels the workflow of an id, as soon as it exists.
+     *
+     * @since 0.6
+     */
+    public static final String CANCEL = "mpreg.workflow.cancel";
+
+    /**
+     * The kind of a cancellation on its way.
+     *
+     * @since 0.6
+     */
+    public static final String CANCELLATION = "mpreg.cancellation";
+
     /** The kind of a signal on its way. */
     public static final String CARRIER = "mpreg.signal";
 
@@ -51,12 +65,33 @@ public final class WorkflowFunctions {
 
     /** Returns whether a function is one of these. */
     public static boolean includes(String function) {
-        return function.equals(VALUE) || function.equals(AWAIT) || function.equals(SIGNAL);
+        return function.equals(VALUE)
+                || function.equals(AWAIT)
+                || function.equals(SIGNAL)
+                || function.equals(CANCEL);
     }
 
     /** Returns whether the workflows of a kind serve others, and so keep no result. */
     public static boolean serves(String kind) {
-        return kind.equals(CARRIER) || kind.equals(LISTENER);
+        return carries(kind) || kind.equals(LISTENER);
+    }
+
+    /**
+     * Returns whether the workflows of a kind bring another a signal or its cancellation.
+     *
+     * @since 0.6
+     */
+    public static boolean carries(String kind) {
+        return kind.equals(CARRIER) || kind.equals(CANCELLATION);
+    }
+
+    /**
+     * Returns the workflow that cancels another.
+     *
+     * @since 0.6
+     */
+    public static RpcRequest cancellation(String requestId) {
+        return RpcRequest.of(Command.of("cancel", CANCEL, requestId)).kind(CANCELLATION);
     }
 
     /** Returns the workflow that delivers a signal. */

@@ -9,6 +9,7 @@ import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.wire.Fields;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,12 @@ public final class WorkflowOptions {
                         || TriggeredCalls.includes(request));
     }
 
+    /* A node of 0.5.0 lacks the step of a cancellation. With this option it keeps that until its upgrade, and otherwise only for a day. */
+    private static boolean outlastsUpgrade(EditionOption option, RpcRequest request) {
+        return option == EditionOption.UNDO_ON_PURPOSE
+                && request.kind().equals(Optional.of(WorkflowFunctions.CANCELLATION));
+    }
+
     /* Release 0.4.0 sends and stores this one as a header, and its nodes read no other form. */
     private static String header(EditionOption option) {
         return option == EditionOption.STEP_TIMEOUTS ? Compatibility.KEY : option.key();
@@ -88,9 +95,10 @@ public final class WorkflowOptions {
     static void write(RpcRequest request, Edition starter, Map<String, @Nullable Object> object) {
         Predicate<EditionOption> isChanged =
                 option ->
-                        (starter.has(option) != preset(option)
-                                        || has(request, option) != preset(option))
-                                && applies(option, request);
+                        ((starter.has(option) != preset(option)
+                                                || has(request, option) != preset(option))
+                                        && applies(option, request))
+                                || outlastsUpgrade(option, request);
         Headers headers = removedFrom(request.headers());
         if (isChanged.test(EditionOption.STEP_TIMEOUTS)) {
             headers =

@@ -9,6 +9,7 @@ import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.rpc.CallReader;
 import io.mpreg.wire.rpc.NewerFields;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -32,21 +33,35 @@ public final class DeferredCall {
                 : Optional.empty();
     }
 
-    /** Returns the id of the workflow that a call starts, or to which it carries a signal. */
+    /** Returns the id of the workflow that a call starts, signals or cancels. */
     static String workflow(DeferredOperation.Call call) {
         try {
-            RpcRequest request = request(call);
-            var args = request.commands().stream().flatMap(one -> one.args().stream()).toList();
-            return request.kind().equals(Optional.of(WorkflowFunctions.CARRIER))
-                            && !args.isEmpty()
-                            && args.get(0) instanceof RawJson first
-                            && Json.parse(first.utf8()) instanceof String signalled
-                    ? signalled
-                    : call.requestId();
+            return addressee(request(call)).orElse(call.requestId());
         } catch (MpregException malformed) {
             // The node refuses this call for good.
             return call.requestId();
         }
+    }
+
+    /** Returns the workflow that a request cancels, if it does nothing else. */
+    public static Optional<String> cancelled(RpcRequest request) {
+        return request.commands().size() == 1
+                        && request.commands().get(0).function().equals(WorkflowFunctions.CANCEL)
+                ? addressee(request)
+                : Optional.empty();
+    }
+
+    private static Optional<String> addressee(RpcRequest request) {
+        return request.kind()
+                .filter(WorkflowFunctions::carries)
+                .flatMap(
+                        kind ->
+                                request.commands().stream()
+                                        .flatMap(one -> one.args().stream())
+                                        .filter(Objects::nonNull)
+                                        .findFirst())
+                .map(first -> first instanceof RawJson raw ? Json.parse(raw.utf8()) : first)
+                .map(first -> first instanceof String id ? id : null);
     }
 
     /** Returns whether the workflow of a call waits for a publication. */

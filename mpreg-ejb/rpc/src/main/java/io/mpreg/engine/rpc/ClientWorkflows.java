@@ -28,12 +28,14 @@ import io.mpreg.engine.rpc.peer.SentSignal;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.rpc.v050.OlderKeepers;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.rpc.EncodedDecision;
 import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.WorkflowForms;
+import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.RefusalKind;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +73,24 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                 false,
                 () -> own().cancel(id, caller.permissions()),
                 others -> others.cancel(id, caller));
+    }
+
+    /**
+     * Carries out a cancellation that may come twice, and yields false if its request is unknown.
+     * It leaves an ended workflow alone, which a direct cancel would make give up its announcement.
+     */
+    CompletableFuture<Boolean> cancelIfKnown(String id) {
+        ClientWorkflows node = new ClientWorkflows(durable, cluster, durable.services().own());
+        return CompletableFuture.completedFuture(id)
+                .thenCompose(node::watch)
+                .thenCompose(
+                        state ->
+                                state.filter(WorkflowState::isFinal).isPresent()
+                                                || durable.services()
+                                                        .requests()
+                                                        .cancel(id, caller.permissions())
+                                        ? CompletableFuture.completedFuture(true)
+                                        : cancel(id).thenApply(done -> done || state.isPresent()));
     }
 
     CompletableFuture<Boolean> skip(String id, String command) {
@@ -208,15 +228,38 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                 new CallDraft(
                         listening.map(call::withListener).orElse(call), caller, plain.timeout());
         CompletableFuture<String> stored =
-                cluster == null || request.requestId().isEmpty()
-                        ? durable.storeOf(draft).submit(draft)
-                        : cluster.submissions().submit(draft);
+                DeferredCall.cancelled(request)
+                        .map(id -> cancelOrKeep(id, request, draft))
+                        .orElseGet(() -> store(request, draft));
         // One that this misses ends at its deadline.
         listening.ifPresent(
                 id -> {
                     var unused = stored.thenCompose(any -> cancel(id));
                 });
         return stored;
+    }
+
+    private CompletableFuture<String> store(RpcRequest request, CallDraft draft) {
+        return cluster == null || request.requestId().isEmpty()
+                ? durable.storeOf(draft).submit(draft)
+                : cluster.submissions().submit(draft);
+    }
+
+    /* A stored cancellation runs later, so the next signal could overtake it. It is stored only if it has to wait, or to report its refusal. */
+    private CompletableFuture<String> cancelOrKeep(String id, RpcRequest request, CallDraft draft) {
+        return cancelIfKnown(requireShort("requestId", id))
+                .exceptionally(failure -> false)
+                .thenComposeAsync(
+                        done -> {
+                            if (done) {
+                                return CompletableFuture.completedFuture(draft.id());
+                            }
+                            if (cluster != null) {
+                                OlderKeepers.requireNone(cluster.releaseGate());
+                            }
+                            return store(request, draft);
+                        },
+                        durable.services().host().platform().workers());
     }
 
     private <T> CompletableFuture<T> ask(

@@ -37,6 +37,11 @@ record NodePeers(KeptCalls durable, LateTries tries, @Nullable ClusterRpc cluste
     }
 
     @Override
+    public CompletableFuture<Boolean> cancel(String requestId, ClientContext by) {
+        return new ClientWorkflows(durable, cluster, by).cancelIfKnown(requestId);
+    }
+
+    @Override
     public CompletableFuture<Optional<String>> keptSignal(SignalAddress address, boolean strict) {
         if (durable.own().hurrySignals(address)) {
             return CompletableFuture.completedFuture(Optional.of(SignalSearch.ON_ITS_WAY));

@@ -8,6 +8,7 @@ import io.mpreg.api.Value;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.receiver.Listeners;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionInfo;
@@ -33,6 +34,7 @@ import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.transaction.DeferredCall;
@@ -50,11 +52,13 @@ final class InjectedRpc implements RpcClient, FlowHost {
     private final NodeTracker node;
     private final Joining joining;
     private final Listeners listeners;
+    private final StartsOnTheWay starts;
 
     InjectedRpc(NodeTracker node, Joining joining, Listeners listeners) {
         this.node = node;
         this.joining = joining;
         this.listeners = listeners;
+        this.starts = new StartsOnTheWay(node, joining.transactions());
     }
 
     private RpcClient rpc() {
@@ -220,7 +224,7 @@ final class InjectedRpc implements RpcClient, FlowHost {
 
     @Override
     public Optional<WorkflowStatus> status(String requestId) {
-        return rpc().status(requestId);
+        return starts.ask(requestId, () -> rpc().status(requestId), Optional::isPresent);
     }
 
     @Override
@@ -230,12 +234,12 @@ final class InjectedRpc implements RpcClient, FlowHost {
 
     @Override
     public boolean retry(String requestId) {
-        return rpc().retry(requestId);
+        return starts.ask(requestId, () -> rpc().retry(requestId), done -> done);
     }
 
     @Override
     public Optional<WorkflowReport> report(String requestId) {
-        return rpc().report(requestId);
+        return starts.ask(requestId, () -> rpc().report(requestId), Optional::isPresent);
     }
 
     @Override
@@ -245,7 +249,7 @@ final class InjectedRpc implements RpcClient, FlowHost {
 
     @Override
     public boolean decide(String requestId, Decision decision) {
-        return rpc().decide(requestId, decision);
+        return starts.ask(requestId, () -> rpc().decide(requestId, decision), done -> done);
     }
 
     @Override
@@ -255,12 +259,21 @@ final class InjectedRpc implements RpcClient, FlowHost {
 
     @Override
     public boolean skip(String requestId, String command) {
-        return rpc().skip(requestId, command);
+        return starts.ask(requestId, () -> rpc().skip(requestId, command), done -> done);
     }
 
     @Override
     public boolean cancel(String requestId) {
-        return rpc().cancel(requestId);
+        if (!node.application().settings().edition().has(EditionOption.CANCEL_JOINS)
+                || !joining.joins(Optional.empty())) {
+            return starts.cancel(requestId);
+        }
+        if (requestId.isBlank() || requestId.length() > Fields.MAX_ID_LENGTH) {
+            throw MpregRequestException.field(
+                    "requestId", "it must have 1 to " + Fields.MAX_ID_LENGTH + " characters");
+        }
+        joining.transactions().deferCancellation(requestId);
+        return true;
     }
 
     @Override

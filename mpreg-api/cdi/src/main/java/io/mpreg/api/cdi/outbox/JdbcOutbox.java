@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -144,6 +145,11 @@ public final class JdbcOutbox {
     /** Returns what is known of the database, without a connection. */
     public OutboxDatabase databaseKind() {
         return database.kind();
+    }
+
+    public CommittedStarts starts() {
+        Executor context = node.application().context();
+        return new CommittedStarts(database, table, work -> runApart(() -> context.execute(work)));
     }
 
     public StepRows steps() {

@@ -55,6 +55,11 @@ public final class TransactionRows {
                 });
     }
 
+    /** Returns whether the driver is known to tell the keys that {@link #addRemovable} needs. */
+    public boolean hasKeys() {
+        return database.dialect().createsTables();
+    }
+
     /** Works like {@link #add}, and returns the action that deletes the row in that transaction. */
     public Runnable addRemovable(DeferredOperation operation) {
         outbox.check(caller, operation);

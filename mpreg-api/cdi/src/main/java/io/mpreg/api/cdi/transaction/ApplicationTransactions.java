@@ -14,6 +14,7 @@ import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.ThreadTransaction;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.wire.monitor.ApplicationSetup;
@@ -53,6 +54,7 @@ public final class ApplicationTransactions {
     private final AtomicReference<@Nullable Parts> parts = new AtomicReference<>();
     private final AtomicLong cacheWorks = new AtomicLong();
     private final RetriedCalls tries = new RetriedCalls();
+    private final Object startsKey = new Object();
     private volatile @Nullable Jta jta;
 
     public ApplicationTransactions(NodeTracker node, Clock clock) {
@@ -253,10 +255,54 @@ public final class ApplicationTransactions {
         // The database keeps what a failed try has written, so its invalidations stay too.
         if (withdraws() && !(operation instanceof DeferredOperation.Invalidate)) {
             tries.note(work.addWithdrawable(operation));
+            if (operation instanceof DeferredOperation.Call call) {
+                openStarts().add(call, work, () -> false);
+            }
+        } else if (operation instanceof DeferredOperation.Call call) {
+            openStarts().add(call, work, work.addMovable(call));
         } else {
             work.add(operation);
         }
         return operation;
+    }
+
+    /** Adds a cancellation to the caller's transaction, which must be active. */
+    public void deferCancellation(String workflow) {
+        Jta service = Objects.requireNonNull(jta);
+        Runnable add =
+                () ->
+                        defer(
+                                operations ->
+                                        operations.call(WorkflowFunctions.cancellation(workflow)));
+        if (service.isDoomed() || withdraws()) {
+            add.run();
+        } else {
+            openStarts().cancel(workflow, add);
+        }
+    }
+
+    /** Returns whether the calling thread's transaction starts a workflow, and can still commit. */
+    public boolean starts(String workflow) {
+        Jta service = jta;
+        return service != null
+                && service.inTransaction()
+                && !service.isDoomed()
+                && service.findWork(startsKey, OpenStarts.class)
+                        .filter(open -> open.mayInclude(workflow))
+                        .isPresent();
+    }
+
+    private OpenStarts openStarts() {
+        return Objects.requireNonNull(jta).resource(startsKey, OpenStarts.class, OpenStarts::new);
+    }
+
+    public boolean hasOutbox() {
+        return outbox().isPresent();
+    }
+
+    /** Returns whether the application's outbox has the committed start of a workflow. */
+    public boolean hasCommittedStart(String workflow) {
+        return outbox().filter(table -> table.starts().includes(workflow)).isPresent();
     }
 
     /** Returns whether operations may have to wait for the node to join its cluster. */

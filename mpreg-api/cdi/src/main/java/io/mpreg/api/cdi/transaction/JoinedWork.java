@@ -15,6 +15,12 @@ interface JoinedWork extends TransactionEnd {
      */
     BooleanSupplier addWithdrawable(DeferredOperation operation);
 
+    /**
+     * Adds an operation, and returns the action that takes it out again if that is still possible,
+     * and tells whether it was.
+     */
+    BooleanSupplier addMovable(DeferredOperation operation);
+
     /** Makes the operations durable. An exception rolls the transaction back. */
     void beforeCommit();
 }

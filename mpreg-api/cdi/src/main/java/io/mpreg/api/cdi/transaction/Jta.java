@@ -95,7 +95,7 @@ final class Jta implements ThreadTransaction {
     }
 
     /** Returns the work that an owner has in the transaction, if it has any. */
-    <T extends TransactionEnd> Optional<T> findWork(Object owner, Class<T> type) {
+    <T> Optional<T> findWork(Object owner, Class<T> type) {
         return Optional.ofNullable(registry.getResource(owner)).map(type::cast);
     }
 
@@ -113,12 +113,18 @@ final class Jta implements ThreadTransaction {
     }
 
     private Guards guards() {
-        if (registry.getResource(Guards.class) instanceof Guards known) {
-            return known;
-        }
-        Guards made = new Guards();
-        registry.putResource(Guards.class, made);
-        return made;
+        return resource(Guards.class, Guards.class, Guards::new);
+    }
+
+    /** Returns an object that lives as long as the transaction, and creates it on first use. */
+    <T> T resource(Object key, Class<T> type, Supplier<T> create) {
+        return findWork(key, type)
+                .orElseGet(
+                        () -> {
+                            T made = create.get();
+                            registry.putResource(key, made);
+                            return made;
+                        });
     }
 
     private static MpregException cannotJoin(String state, @Nullable Throwable cause) {

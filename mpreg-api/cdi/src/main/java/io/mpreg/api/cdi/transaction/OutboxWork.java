@@ -49,6 +49,15 @@ final class OutboxWork implements JoinedWork {
         }
     }
 
+    @Override
+    public BooleanSupplier addMovable(DeferredOperation operation) {
+        if (rows.hasKeys()) {
+            return addWithdrawable(operation);
+        }
+        add(operation);
+        return () -> false;
+    }
+
     private MpregException failed(MpregException failure) {
         // A failed statement aborts the whole transaction in some databases.
         if (Outage.isSqlFailure(failure)) {

@@ -90,16 +90,28 @@ final class PreparedWork implements JoinedWork {
         if (ended) {
             return false;
         }
-        int place =
-                collected.stream().map(DeferredOperation::id).toList().lastIndexOf(operation.id());
-        if (place < 0) {
+        if (!remove(operation)) {
             markForRollback.run();
             throw MpregException.of(
                     ErrorCode.CONFLICT,
                     "the transaction is so large that the node has its messages already; use an outbox, or send outside of @Retry");
         }
-        bytes -= collected.remove(place).toBytes().length;
         return true;
+    }
+
+    @Override
+    public BooleanSupplier addMovable(DeferredOperation operation) {
+        add(operation);
+        return () -> remove(operation);
+    }
+
+    private boolean remove(DeferredOperation operation) {
+        int place =
+                collected.stream().map(DeferredOperation::id).toList().lastIndexOf(operation.id());
+        if (place >= 0) {
+            bytes -= collected.remove(place).toBytes().length;
+        }
+        return place >= 0;
     }
 
     @Override

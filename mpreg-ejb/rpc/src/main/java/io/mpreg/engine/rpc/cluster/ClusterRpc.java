@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.MemberOutboxes;
+import io.mpreg.engine.cluster.ReleaseGate;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import io.mpreg.engine.gate.ClientContext;
@@ -93,6 +94,10 @@ public final class ClusterRpc {
 
     public ClusterStores stores() {
         return stores;
+    }
+
+    public ReleaseGate releaseGate() {
+        return cluster.releaseGate();
     }
 
     public RequestMoves moves() {

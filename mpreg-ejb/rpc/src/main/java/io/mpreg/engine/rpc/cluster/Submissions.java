@@ -192,7 +192,7 @@ public final class Submissions {
 
     /* A workflow takes a signal once, however many nodes keep it. So an absent node need not be ruled out. */
     private static boolean isSignal(CallDraft draft) {
-        return draft.call().request().kind().equals(Optional.of(WorkflowFunctions.CARRIER));
+        return draft.call().request().kind().filter(WorkflowFunctions::carries).isPresent();
     }
 
     private static boolean isStrict(CallDraft draft) {

@@ -64,7 +64,7 @@ public record Graph(
         return awaitsSignals() ? Optional.of("$signal") : Optional.empty();
     }
 
-    public boolean awaitsSignals() {
+    private boolean awaitsSignals() {
         return !events.isEmpty() && events.stream().anyMatch(EventPlan::isSignal);
     }
 

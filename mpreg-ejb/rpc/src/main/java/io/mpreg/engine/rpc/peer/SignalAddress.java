@@ -2,6 +2,9 @@ package io.mpreg.engine.rpc.peer;
 
 /** The workflow for which a signal is meant, and the signal's name. */
 public record SignalAddress(String workflow, String name) {
+    /** The name under which a cancellation is kept among the signals. No wait can have it. */
+    public static final String CANCELLATION = "(cancel)";
+
     /**
      * Returns the text under which a node tells the others, among its ids, that it keeps such a
      * signal.

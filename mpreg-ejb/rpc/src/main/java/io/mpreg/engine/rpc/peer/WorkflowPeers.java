@@ -26,6 +26,9 @@ public interface WorkflowPeers {
     /** Yields true once a wait has the signal, and false if it comes too early. */
     CompletableFuture<Boolean> deliver(SentSignal signal, ClientContext by);
 
+    /** Cancels a request unless it has ended, and yields false if it is unknown. */
+    CompletableFuture<Boolean> cancel(String requestId, ClientContext by);
+
     /**
      * Hurries the kept signals of an address. Yields empty if there are none, or else where one may
      * be.

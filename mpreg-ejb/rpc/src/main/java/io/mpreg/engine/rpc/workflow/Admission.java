@@ -1,7 +1,6 @@
 package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.MpregLimitException;
-import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.rpc.archive.Shares;
 import io.mpreg.engine.rpc.history.StoredCall;
@@ -109,8 +108,8 @@ final class Admission {
         if (resident.signal != null && signalCount.charge(resident.signal.share()) >= maxSignals) {
             throw MpregLimitException.of(
                     maxSignals
-                            + " signals wait for their workflows, which is the limit (a tenth of mpreg.rpc.durable-calls); see 'mpreg workflow ls --kind "
-                            + WorkflowFunctions.CARRIER
+                            + " signals or cancellations wait for their workflows, which is the limit (a tenth of mpreg.rpc.durable-calls); see 'mpreg workflow ls --kind "
+                            + resident.origin.kind()
                             + "'",
                     maxSignals);
         }

@@ -9,6 +9,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.peer.SentSignal;
+import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.peer.WorkflowPeers;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.wire.Fields;
@@ -40,6 +41,7 @@ record BuiltInSteps(
                                     case WorkflowFunctions.AWAIT -> awaitEnd(peers, text(args, 0));
                                     case WorkflowFunctions.SIGNAL ->
                                             deliver(peers, signal(step, args));
+                                    case WorkflowFunctions.CANCEL -> cancel(peers, text(args, 0));
                                     default -> done(args.isEmpty() ? Payload.NULL : args.get(0));
                                 })
                 .exceptionally(
@@ -102,20 +104,42 @@ record BuiltInSteps(
         return CompletableFuture.completedFuture(signal)
                 .thenCompose(one -> peers.deliver(one, author))
                 .thenCompose(delivered -> delivered ? done(Payload.NULL) : keep(peers, signal))
-                .exceptionallyCompose(
-                        failure -> {
-                            MpregException known = OpenRequest.failure(failure);
-                            return RefusalKind.isFinal(known, ErrorCode.PROTOCOL)
-                                    ? peers.bury(signal, String.valueOf(known.getMessage()))
-                                            .thenCompose(stored -> done(Payload.NULL))
-                                    : CompletableFuture.failedFuture(known);
-                        });
+                .exceptionallyCompose(failure -> buryIfRefused(peers, signal, failure));
+    }
+
+    /* An expired one leaves no dead letter, as a direct cancel of an unknown id is no error. */
+    private CompletableFuture<CommandEnd> cancel(WorkflowPeers peers, String id) {
+        expect(id);
+        SentSignal letter =
+                new SentSignal(
+                        resident.id,
+                        id,
+                        SignalAddress.CANCELLATION,
+                        Payload.NULL,
+                        Optional.empty());
+        return peers.cancel(id, author)
+                .thenCompose(found -> found || hasExpired() ? done(Payload.NULL) : waiting())
+                .exceptionallyCompose(failure -> buryIfRefused(peers, letter, failure));
+    }
+
+    private static CompletableFuture<CommandEnd> buryIfRefused(
+            WorkflowPeers peers, SentSignal signal, Throwable failure) {
+        MpregException known = OpenRequest.failure(failure);
+        return RefusalKind.isFinal(known, ErrorCode.PROTOCOL)
+                ? peers.bury(signal, String.valueOf(known.getMessage()))
+                        .thenCompose(stored -> done(Payload.NULL))
+                : CompletableFuture.failedFuture(known);
+    }
+
+    private boolean hasExpired() {
+        return store.now(resident) - resident.since
+                >= store.services.settings().lifetime().toMillis();
     }
 
     /* Only a signal for nobody expires. The question fails while its workflow may be on a node that is away. */
     private CompletableFuture<CommandEnd> keep(WorkflowPeers peers, SentSignal signal) {
         Duration kept = store.services.settings().lifetime();
-        if (store.now(resident) - resident.since < kept.toMillis()) {
+        if (!hasExpired()) {
             return waiting();
         }
         return peers.watch(signal.requestId(), store.services.own())

@@ -10,10 +10,9 @@ import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.rpc.CallWriter;
 import io.mpreg.wire.rpc.NewerFields;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The signal that a workflow carries, without its payload. */
+/** The signal or cancellation that a workflow carries, without its payload. */
 record CarriedSignal(Line line, @Nullable String chosenId) {
 
     /** The signals of one sender and name for one workflow. */
@@ -26,17 +25,19 @@ record CarriedSignal(Line line, @Nullable String chosenId) {
 
     /** Returns the signal of a workflow; null unless it carries one. */
     static @Nullable CarriedSignal of(StoredCall call) {
-        if (!call.request().kind().equals(Optional.of(WorkflowFunctions.CARRIER))) {
+        if (call.request().kind().filter(WorkflowFunctions::carries).isEmpty()) {
             return null;
         }
         Command step = call.request().commands().get(0);
         String workflow = text(step, 0);
-        String name = text(step, 1);
+        boolean cancels = step.function().equals(WorkflowFunctions.CANCEL);
+        String name = cancels ? SignalAddress.CANCELLATION : text(step, 1);
         return workflow == null || name == null || mayLinger(call, step)
                 ? null
                 : new CarriedSignal(
                         new Line(call.caller().owner(), new SignalAddress(workflow, name)),
-                        text(step, WorkflowFunctions.SIGNAL_ID));
+                        // A second cancellation repeats the first.
+                        cancels ? name : text(step, WorkflowFunctions.SIGNAL_ID));
     }
 
     /* Anybody can name this kind. A workflow that waits for anything but its delivery must not hold up the time-outs of others. */
@@ -45,7 +46,8 @@ record CarriedSignal(Line line, @Nullable String chosenId) {
                 Fields.of(Json.message(call.payload().bytes(), CallWriter.ARGUMENTS))
                         .objects("commands");
         return steps.size() > 1
-                || !step.function().equals(WorkflowFunctions.SIGNAL)
+                || !List.of(WorkflowFunctions.SIGNAL, WorkflowFunctions.CANCEL)
+                        .contains(step.function())
                 || call.request().onEnd().isPresent()
                 || call.moment().isPresent()
                 || NewerFields.waits(steps.get(0), true)

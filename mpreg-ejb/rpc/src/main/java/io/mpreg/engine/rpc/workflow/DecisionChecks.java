@@ -42,7 +42,9 @@ record DecisionChecks(
     void authorize(CommandPlan call) {
         for (CommandPlan reached : reachedFrom(call)) {
             String function = reached.command().function();
-            if (!reached.isBuiltIn() || function.equals(WorkflowFunctions.SIGNAL)) {
+            if (!reached.isBuiltIn()
+                    || function.equals(WorkflowFunctions.SIGNAL)
+                    || function.equals(WorkflowFunctions.CANCEL)) {
                 by.authorize(Action.CALL, function);
             }
         }

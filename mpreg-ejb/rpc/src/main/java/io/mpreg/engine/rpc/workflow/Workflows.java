@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.workflow;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.Decision;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.CallRights;
@@ -22,6 +23,7 @@ import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
 import io.mpreg.engine.rpc.spi.SavedRequest;
 import io.mpreg.wire.rpc.EncodedDecision;
+import io.mpreg.wire.rpc.TriggeredCalls;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -260,6 +262,9 @@ public final class Workflows {
             open.checkResult(call);
             open.admit(resident, waiting.stream().mapToLong(Watch::bytes).sum(), by.limits());
         }
+        open.signals
+                .firstOfEachSender(new SignalAddress(resident.id, SignalAddress.CANCELLATION))
+                .forEach(carrier -> cancelBeforeFirstStep(resident, carrier));
         CompletableFuture<Void> watching = watches.begin(resident, waiting);
         CompletableFuture<?> listening =
                 takeover.isEmpty()
@@ -274,7 +279,7 @@ public final class Workflows {
                                     if (failure == null) {
                                         kept.run();
                                         activations.begin(resident, ref, loaded);
-                                        if (loaded.graph().awaitsSignals()) {
+                                        if (mayBeExpected(call)) {
                                             services.announce(resident.id);
                                         }
                                     } else {
@@ -283,6 +288,26 @@ public final class Workflows {
                                     }
                                 });
         return stored;
+    }
+
+    /* A workflow takes the tasks that have waited for its record first. If this one fails, the kept cancellation still makes its own try. */
+    private void cancelBeforeFirstStep(WorkflowHandle unstored, WorkflowHandle kept) {
+        var unused =
+                activations.ask(
+                        unstored,
+                        workflow ->
+                                workflow.decisions(
+                                                LoadedCall.of(store.request(kept.ref), services)
+                                                        .caller()
+                                                        .permissions())
+                                        .cancel(),
+                        false);
+    }
+
+    /** Returns whether any node may keep a signal or a cancellation for a new request. */
+    private static boolean mayBeExpected(StoredCall call) {
+        return !WorkflowFunctions.serves(call.origin().kind())
+                && !TriggeredCalls.includes(call.request());
     }
 
     /**

@@ -1,0 +1,78 @@
+package io.mpreg.api.cdi.client;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.transaction.ApplicationTransactions;
+import io.mpreg.api.spi.Backoff;
+import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.wire.text.LogText;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The immediate operations on a workflow whose start may not have reached the node. The node's
+ * answer "unknown" counts only if it was given after the outbox had no such start, because a row
+ * leaves the outbox after the node has stored it.
+ */
+record StartsOnTheWay(NodeTracker node, ApplicationTransactions transactions) {
+
+    /** These pauses add up to about two seconds. */
+    private static final Backoff PAUSES = new Backoff(2, 500);
+
+    private static final int MAX_PAUSES = 11;
+
+    /** Asks the node about a workflow, and waits briefly for a committed start. */
+    <T> T ask(String workflow, Supplier<T> question, Predicate<T> isKnown) {
+        T answer = question.get();
+        return isKnown.test(answer) || !transactions.hasOutbox()
+                ? answer
+                : afterStart(workflow, question);
+    }
+
+    /** Cancels a workflow now, or has the cancellation wait for a start that is on its way. */
+    boolean cancel(String workflow) {
+        Supplier<Boolean> direct = () -> node.client().rpc().cancel(workflow);
+        if (direct.get()) {
+            return true;
+        }
+        if (transactions.starts(workflow)) {
+            transactions.deferCancellation(workflow);
+            return true;
+        }
+        if (!transactions.hasCommittedStart(workflow)) {
+            return transactions.hasOutbox() && direct.get();
+        }
+        // Only the workflow can tell whether a caller may cancel it.
+        return (node.actor().isNone() && keepCancellation(workflow))
+                || afterStart(workflow, direct);
+    }
+
+    private boolean keepCancellation(String workflow) {
+        try {
+            node.client().rpc().submit(WorkflowFunctions.cancellation(workflow));
+            return true;
+        } catch (MpregUnavailableException cannotBeStoredNow) {
+            return false;
+        }
+    }
+
+    private <T> T afterStart(String workflow, Supplier<T> question) {
+        for (int pauses = 0; transactions.hasCommittedStart(workflow); pauses++) {
+            if (pauses == MAX_PAUSES) {
+                throw MpregException.of(
+                        ErrorCode.UNAVAILABLE,
+                        "the start of workflow '"
+                                + LogText.of(workflow)
+                                + "' is committed, but still in the outbox; ask again, and see 'mpreg outbox ls' if that lasts",
+                        Map.of("requestId", workflow));
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSES.millis(pauses)));
+        }
+        return question.get();
+    }
+}
