@@ -104,7 +104,7 @@ public final class Workloads {
                     WorkloadSpec.of("ledger", LedgerWorkload::new)
                             .on("mixed", StartMode.BRIEF)
                             .takes("rounds faults weekend edition seed nodes ear port mpreg.*")
-                            .takes("witness database-faults"),
+                            .takes("witness database-faults from"),
                     WorkloadSpec.of("transaction-kill", LedgerWorkload::kills)
                             .on("liberty", StartMode.BRIEF)
                             .takes("rounds database seed port mpreg.*"),

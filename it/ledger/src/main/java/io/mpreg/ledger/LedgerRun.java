@@ -1,5 +1,7 @@
 package io.mpreg.ledger;
 
+import static io.mpreg.ledger.Traffic.WAVE;
+
 import io.mpreg.bench.server.DatabaseServer;
 import io.mpreg.ledger.app.Entry;
 import io.mpreg.ledger.app.Kind;
@@ -15,8 +17,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -25,13 +25,15 @@ import java.util.stream.Stream;
  */
 public final class LedgerRun {
 
-    /** Two entries of each partner, so that each key has an order. */
-    private static final int WAVE = 2 * Entry.PARTNERS;
-
     private static final int FLOOD = Routes.DEPTH + WAVE;
 
     /** Longer than the timeout of a step. */
     private static final Duration STEP_OUTAGE = Duration.ofSeconds(45);
+
+    /** The longest pause of work that needs no row of a server that is silent or cut off. */
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
+
+    private static final Duration AFTER_FAILOVER = Duration.ofSeconds(30);
 
     private final Site site;
     private final DatabaseServer database;
@@ -42,7 +44,10 @@ public final class LedgerRun {
     private final Traffic traffic;
     private final Judge judge;
     private final SagaJudge sagas;
-    private final List<Violation> violations = new ArrayList<>();
+    private final Findings findings = new Findings();
+    private final Pauses pauses;
+    private final Expectations expect;
+    private final ServerFaults servers;
     private Version version;
 
     /**
@@ -65,38 +70,62 @@ public final class LedgerRun {
         this.schedule = schedule;
         version = site.firstVersion();
         random = new SplittableRandom(seed);
-        traffic = new Traffic(site, tables, random.nextLong());
+        pauses = new Pauses(site::now);
+        partners.observe(pauses::answered);
+        traffic = new Traffic(site, tables, pauses, random.nextLong());
         judge = new Judge(tables);
         sagas = new SagaJudge(tables);
+        expect = new Expectations(site, tables, traffic, findings);
+        servers = new ServerFaults(expect, partners, pauses, random);
     }
 
     /**
      * Makes a number of the faults, none again before all have had their turn, and ends at the
-     * first that leaves violations.
+     * first that leaves violations. A failover ends the run too, because its losses stay.
      */
-    public List<Violation> run(List<LedgerFault> faults, int rounds) throws Exception {
+    public Findings run(List<LedgerFault> faults, int rounds) throws Exception {
         traffic.post(Entry.PARTNERS);
-        awaitWork(Traffic.PATIENCE, "receipts", judge.workSoFar());
+        expect.awaitWork(Traffic.PATIENCE, "receipts", "TRUE");
         List<LedgerFault> left = new ArrayList<>();
-        for (int round = 0; round < rounds && violations.isEmpty(); round++) {
+        for (int round = 0; round < rounds && findings.violations().isEmpty(); round++) {
             if (left.isEmpty()) {
                 left.addAll(faults);
             }
+            LedgerFault fault = left.remove(random.nextInt(left.size()));
+            findings.begin(fault);
+            pauses.begin();
             try {
-                make(left.remove(random.nextInt(left.size())));
+                make(fault);
             } finally {
                 partners.recover();
             }
-            traffic.post(Entry.PARTNERS);
-            awaitDueTimeAfter(judge.lastDueTime(), Traffic.PATIENCE);
-            finishSagas();
-            String all = judge.workSoFar();
-            awaitWork(Traffic.PATIENCE, "receipts", all);
-            partners.writeTo(tables);
-            violations.addAll(judge.verdict(all));
-            violations.addAll(sagas.verdict());
+            judge(fault);
+            if (fault == LedgerFault.STANDBY) {
+                break;
+            }
         }
-        return List.copyOf(violations);
+        return findings;
+    }
+
+    private void judge(LedgerFault fault) throws Exception {
+        // Forgotten work never comes, so a longer wait would only cost time.
+        Duration limit = fault == LedgerFault.STANDBY ? AFTER_FAILOVER : Traffic.PATIENCE;
+        traffic.post(Entry.PARTNERS);
+        expect.dueTimeAfter(judge.lastDueTime(), Traffic.PATIENCE);
+        finishSagas(limit);
+        String all = judge.workSoFar();
+        expect.awaitWork(limit, "receipts", all);
+        partners.writeTo(tables);
+        findings.addAll(judge.verdict(all));
+        findings.addAll(sagas.verdict());
+        pauses.longest()
+                .forEach(
+                        (kind, pause) -> {
+                            findings.measure("pause_" + kind + "_ms", pause.toMillis());
+                            if (fault.needsFailover() && pause.compareTo(LONGEST_PAUSE) > 0) {
+                                findings.add(new Violation("paused", kind + " for " + pause));
+                            }
+                        });
     }
 
     private void make(LedgerFault fault) throws Exception {
@@ -109,9 +138,13 @@ public final class LedgerRun {
                                         .formatted(traffic.lastId(), fault, detail));
         Answer exception = any(Answer.INVALID, Answer.UNREACHABLE);
         switch (fault) {
-            case KILL -> kill(begin);
-            case CUT -> cut(length, begin);
-            case PAUSE -> pause(length, begin);
+            case KILL -> servers.kill(begin);
+            case CUT -> servers.cut(length, begin);
+            case PAUSE -> servers.pause(length, begin);
+            case VANISH, ISOLATE, BLIND -> servers.silence(fault, length, begin);
+            case UPGRADE -> servers.upgrade(begin);
+            case STANDBY -> failOver(begin);
+            case BACKLOG -> new Backlog(expect).make(random.nextInt(site.nodes()), begin);
             case LOCKED_TABLE ->
                     lockTable(
                             any(
@@ -126,72 +159,12 @@ public final class LedgerRun {
             case THROW_BEFORE -> failPartner(Request.CHECK, exception, length, begin);
             case THROW_AFTER -> failPartner(Request.NOTIFY, exception, length, begin);
             case OPEN_BREAKER ->
-                    failPartner(any(Request.values()), Answer.BREAKER_OPEN, length, begin);
+                    failPartner(
+                            any(Request.CHECK, Request.NOTIFY), Answer.BREAKER_OPEN, length, begin);
             case FULL_QUEUE -> fillQueue(length, begin);
             case RENAME -> rename(begin);
             case WEEKEND -> stayAway(begin);
         }
-    }
-
-    private void kill(Consumer<Object> begin) throws Exception {
-        int victim = random.nextInt(site.nodes());
-        int desk = any(victim, random.nextInt(site.nodes()));
-        boolean staysDown = site.hasFailover() && random.nextInt(3) > 0;
-        begin.accept(
-                "node %d, %s".formatted(victim, staysDown ? "which stays down" : "back at once"));
-        partners.expectRetries(Kind.values());
-        site.strikeAmid(() -> traffic.offer(WAVE, desk), () -> site.kill(victim));
-        if (staysDown) {
-            expectAllWorkAt(nodesThat(node -> node != victim));
-        }
-        site.restart(victim);
-    }
-
-    private void cut(Duration length, Consumer<Object> begin) throws Exception {
-        int victim = random.nextInt(site.nodes());
-        int desk = random.nextInt(site.nodes());
-        begin.accept("node " + victim + ", " + length);
-        partners.expectRetries(Kind.values());
-        site.strikeAmid(() -> traffic.offer(WAVE, desk), () -> site.cut(victim));
-        site.pass(length);
-        if (site.hasFailover()) {
-            // Either node of a pair may win.
-            expectAllWorkAt(awaitMajority(site::isServing));
-        }
-        site.heal();
-    }
-
-    /* The open transactions of a paused node keep their locks, for which any work may wait. */
-    private void pause(Duration length, Consumer<Object> begin) throws Exception {
-        int victim = random.nextInt(site.nodes());
-        begin.accept("node " + victim + ", " + length);
-        partners.expectRetries(Kind.values());
-        site.strikeAmid(
-                () -> traffic.offer(WAVE, (victim + 1) % site.nodes()), () -> site.pause(victim));
-        site.pass(length);
-        if (site.hasFailover()) {
-            traffic.post(WAVE, awaitMajority(node -> node != victim && site.isServing(node)));
-        }
-        site.heal();
-    }
-
-    private List<Integer> awaitMajority(IntPredicate serves) throws Exception {
-        if (!traffic.within(site.promptly(), () -> nodesThat(serves).size() == site.nodes() - 1)) {
-            throw new IllegalStateException(
-                    "all nodes but one must serve, but these do: " + nodesThat(serves));
-        }
-        return nodesThat(serves);
-    }
-
-    private List<Integer> nodesThat(IntPredicate condition) {
-        return IntStream.range(0, site.nodes()).filter(condition).boxed().toList();
-    }
-
-    private void expectAllWorkAt(List<Integer> nodes) throws Exception {
-        traffic.post(WAVE, nodes);
-        awaitDueTimeAfter(judge.lastDueTime(), Traffic.PATIENCE);
-        violations.addAll(awaitWork(Traffic.PATIENCE, "receipts", judge.workSoFar()));
-        expectSagas(Traffic.PATIENCE, "TRUE");
     }
 
     private void lockTable(Kind kind, Duration length, Consumer<Object> begin) throws Exception {
@@ -206,12 +179,12 @@ public final class LedgerRun {
             traffic.post(WAVE);
             site.pass(length);
             traffic.post(Entry.PARTNERS);
-            expectHealthy("receipts", "kind <> '" + kind + "'");
+            expect.promptly("receipts", "kind <> '" + kind + "'");
             if (kind != Kind.SCHEDULE) {
-                awaitDueTimeAfter(dueTime, site.promptly());
+                expect.dueTimeAfter(dueTime, site.promptly());
             }
             if (!kind.isOfSaga()) {
-                expectSagas(site.promptly(), "TRUE");
+                expect.sagas(site.promptly(), "TRUE");
             }
             connection.rollback();
         }
@@ -224,8 +197,8 @@ public final class LedgerRun {
         traffic.startSagas();
         site.pass(STEP_OUTAGE);
         traffic.post(Entry.PARTNERS);
-        expectHealthy("receipts", "TRUE");
-        expectSagas(site.promptly(), "partner <> " + partner);
+        expect.promptly("receipts", "TRUE");
+        expect.sagas(site.promptly(), "partner <> " + partner);
     }
 
     private void restartDatabase(Duration length, Consumer<Object> begin) throws Exception {
@@ -251,10 +224,10 @@ public final class LedgerRun {
         site.pass(length);
         traffic.post(WAVE);
         // A subscriber keeps the order of all its messages, so the other partners wait there.
-        expectHealthy("receipts", "kind <> 'SUBSCRIBER' AND partner <> " + partner);
-        expectSagas(site.promptly(), "partner <> " + partner);
+        expect.promptly("receipts", "kind <> 'SUBSCRIBER' AND partner <> " + partner);
+        expect.sagas(site.promptly(), "partner <> " + partner);
         // The next due time may be the failing partner's, but the one after it is not.
-        awaitDueTimeAfter(judge.lastDueTime(), site.promptly().plusSeconds(30));
+        expect.dueTimeAfter(judge.lastDueTime(), site.promptly().plusSeconds(30));
     }
 
     private void fillQueue(Duration length, Consumer<Object> begin) throws Exception {
@@ -266,14 +239,14 @@ public final class LedgerRun {
         site.pass(length);
         traffic.post(Entry.PARTNERS);
         switch (queue) {
-            case Routes.QUEUE -> expectHealthy("receipts", "kind <> 'CONSUMER'");
+            case Routes.QUEUE -> expect.promptly("receipts", "kind <> 'CONSUMER'");
             // A refused publication reaches none of its receivers.
             case Routes.BOUND_QUEUE ->
-                    expectHealthy("receipts", "kind NOT IN ('GROUP', 'FUNCTION', 'SUBSCRIBER')");
-            default -> expectHealthy("bookings", "TRUE");
+                    expect.promptly("receipts", "kind NOT IN ('GROUP', 'FUNCTION', 'SUBSCRIBER')");
+            default -> expect.promptly("bookings", "TRUE");
         }
-        awaitDueTimeAfter(dueTime, site.promptly());
-        expectSagas(site.promptly(), "TRUE");
+        expect.dueTimeAfter(dueTime, site.promptly());
+        expect.sagas(site.promptly(), "TRUE");
         site.client().queues().resume(queue);
     }
 
@@ -284,7 +257,7 @@ public final class LedgerRun {
         traffic.post(FLOOD);
 
         traffic.post(2 * WAVE);
-        expectHealthy("receipts", "TRUE");
+        expect.promptly("receipts", "TRUE");
     }
 
     private void stayAway(Consumer<Object> begin) throws Exception {
@@ -299,42 +272,35 @@ public final class LedgerRun {
     }
 
     /**
-     * Demands the end of some sagas while the fault lasts. One that is stopped may need a verdict.
+     * Lets the database forget the bookings of a wave. The standby has the entries, because it
+     * begins to lag while their consumers are held.
      */
-    private void expectSagas(Duration limit, String scope) throws Exception {
-        String unstopped = scope + " AND plot = 'NONE'";
-        if (!traffic.within(limit, () -> sagas.openSagas(unstopped).isEmpty())) {
-            violations.addAll(sagas.stalled(unstopped));
-        }
+    private void failOver(Consumer<Object> begin) throws Exception {
+        begin.accept("which lacks the bookings of " + WAVE + " entries");
+        database.startStandby();
+        partners.hold();
+        traffic.post(WAVE);
+        database.lagStandby();
+        partners.release();
+        expect.promptly("receipts", "TRUE");
+        database.failOver();
+        tables.reconnect();
+        String later = "kind NOT IN ('STEP', 'UNDO', 'SCHEDULE') AND id > " + traffic.lastId();
+        traffic.post(WAVE);
+        expect.promptly("receipts", later);
     }
 
-    private void finishSagas() throws Exception {
+    private void finishSagas(Duration limit) throws Exception {
         SagaOperator operator = new SagaOperator(site.client(), partners);
         Callable<Boolean> ended =
                 () -> {
+                    traffic.followUp();
                     List<Long> open = sagas.openSagas("TRUE");
                     open.forEach(id -> operator.attend(Saga.of(id)));
                     return open.isEmpty();
                 };
-        if (!traffic.within(Traffic.PATIENCE, ended)) {
+        if (!traffic.within(limit, ended)) {
             sagas.openSagas("TRUE").forEach(id -> schedule.accept(operator.describe(Saga.of(id))));
-        }
-    }
-
-    /** Demands that some work is done while the fault lasts. */
-    private void expectHealthy(String table, String scope) throws Exception {
-        violations.addAll(awaitWork(site.promptly(), table, scope + " AND " + judge.workSoFar()));
-    }
-
-    /** Waits for some work, and returns the rest of it. */
-    private List<Violation> awaitWork(Duration limit, String table, String scope) throws Exception {
-        Callable<List<Violation>> rest = () -> judge.missing("stalled", table, scope);
-        return traffic.within(limit, () -> rest.call().isEmpty()) ? List.of() : rest.call();
-    }
-
-    private void awaitDueTimeAfter(long last, Duration limit) throws Exception {
-        if (traffic.hasEntries() && !traffic.within(limit, () -> judge.lastDueTime() > last)) {
-            violations.add(new Violation("stalled bookings", Kind.SCHEDULE, 1, last + 1));
         }
     }
 

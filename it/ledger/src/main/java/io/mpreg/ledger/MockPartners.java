@@ -3,18 +3,22 @@ package io.mpreg.ledger;
 import io.mpreg.ledger.app.Entry;
 import io.mpreg.ledger.app.Kind;
 import io.mpreg.ledger.app.PartnerService;
+import io.mpreg.ledger.app.PartnerService.Answer;
+import io.mpreg.ledger.app.PartnerService.Request;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 
 /**
  * The partners' service, which fails on demand and counts the tries of each booking. Thread-safe.
  */
-public final class MockPartners implements PartnerService {
+public final class MockPartners {
 
     /** The tries of work beside a fault. A queue that moves to its replicas may repeat one. */
     static final int HEALTHY_TRIES = 2;
@@ -26,6 +30,11 @@ public final class MockPartners implements PartnerService {
     static final int FAILING_TRIES = 12;
 
     private record Booking(Kind kind, long id) {}
+
+    /**
+     * A notification that waits for its answer, within the transaction that has booked its entry.
+     */
+    record Held(int node, Kind kind, Entry entry) {}
 
     /**
      * The calls for one booking.
@@ -45,23 +54,44 @@ public final class MockPartners implements PartnerService {
     private BiPredicate<Kind, Entry> hit = (kind, entry) -> false;
     private Map<Request, Answer> failures = Map.of();
     private CompletableFuture<Boolean> awake = CompletableFuture.completedFuture(true);
+    private final List<Held> held = new ArrayList<>();
+    private BiConsumer<Kind, Entry> observer = (kind, entry) -> {};
+    private volatile Site.Action confirmation = () -> {};
     private long requests;
 
-    @Override
-    public Answer call(Request request, Kind kind, Entry entry) {
-        // Like the read of a socket, this wait ignores an interrupt.
-        turn(request, kind, entry).join();
-        return answer(request, kind, entry);
+    /** Returns the service as the application of one node reaches it. */
+    public PartnerService at(int node) {
+        return (request, kind, entry) -> {
+            if (request == Request.CONFIRM) {
+                return confirm();
+            }
+            // Like the read of a socket, this wait ignores an interrupt.
+            turn(node, request, kind, entry).join();
+            return answer(request, kind, entry);
+        };
     }
 
-    private synchronized CompletableFuture<Boolean> turn(Request request, Kind kind, Entry entry) {
-        return request == Request.NOTIFY && hit.test(kind, entry)
-                ? awake
-                : CompletableFuture.completedFuture(true);
+    private Answer confirm() throws IOException {
+        try {
+            confirmation.run();
+            return Answer.OK;
+        } catch (Exception e) {
+            throw new IOException(e);
+        }
+    }
+
+    private synchronized CompletableFuture<Boolean> turn(
+            int node, Request request, Kind kind, Entry entry) {
+        if (request != Request.NOTIFY || !hit.test(kind, entry) || awake.isDone()) {
+            return CompletableFuture.completedFuture(true);
+        }
+        held.add(new Held(node, kind, entry));
+        return awake;
     }
 
     private synchronized Answer answer(Request request, Kind kind, Entry entry) {
         requests++;
+        observer.accept(kind, entry);
         boolean isHit = hit.test(kind, entry);
         tries.merge(
                 new Booking(kind, entry.id()),
@@ -72,6 +102,16 @@ public final class MockPartners implements PartnerService {
                         request == Request.NOTIFY ? requests : 0),
                 Tries::plus);
         return isHit ? failures.getOrDefault(request, Answer.OK) : Answer.OK;
+    }
+
+    /** Tells an observer of each answer to a booking. */
+    synchronized void observe(BiConsumer<Kind, Entry> answered) {
+        observer = answered;
+    }
+
+    /** Sets the action that runs while a desk waits for its confirmation. */
+    void onConfirm(Site.Action action) {
+        confirmation = action;
     }
 
     /** Answers every request, and expects the retries that another fault causes for some kinds. */
@@ -91,13 +131,28 @@ public final class MockPartners implements PartnerService {
         awake = new CompletableFuture<>();
     }
 
+    /** Holds all notifications until {@link #release}, and expects retries. */
+    synchronized void hold() {
+        expectRetries(Kind.values());
+        awake = new CompletableFuture<>();
+    }
+
+    synchronized List<Held> held() {
+        return List.copyOf(held);
+    }
+
+    synchronized void release() {
+        awake.complete(true);
+        held.clear();
+    }
+
     synchronized boolean wasNotified(Kind kind, Entry entry) {
         Tries made = tries.get(new Booking(kind, entry.id()));
         return made != null && made.notified > 0;
     }
 
     synchronized void recover() {
-        awake.complete(true);
+        release();
         expectRetries();
     }
 

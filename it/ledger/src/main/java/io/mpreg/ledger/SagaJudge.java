@@ -10,7 +10,7 @@ record SagaJudge(Tables tables) {
     /* A repeated order at the partner counts once, and one that follows its withdrawal stands. */
     static final List<String> SCHEMA =
             List.of(
-                    "CREATE TABLE sagas (id BIGINT PRIMARY KEY, partner INT, plot VARCHAR(20))",
+                    "CREATE TABLE sagas (id BIGINT PRIMARY KEY, partner INT, plot VARCHAR(30))",
                     "CREATE TABLE saga_steps (id BIGINT, saga BIGINT, trace VARCHAR(20), has_undo BOOLEAN)",
                     "CREATE TABLE saga_ends (id BIGINT, state VARCHAR(20), rows_seen INT)",
                     "CREATE TABLE named_steps (id BIGINT)",
@@ -46,7 +46,12 @@ record SagaJudge(Tables tables) {
                             "SELECT id FROM saga_ends GROUP BY id HAVING COUNT(*) > 1"),
                     new Rule(
                             "undone without a reason",
-                            ENDS + "plot = 'NONE' AND state <> 'SUCCEEDED'"),
+                            ENDS
+                                    + "plot IN ('NONE', 'CANCELLATION_ROLLED_BACK') AND state <> 'SUCCEEDED'"),
+                    new Rule(
+                            "shipped although cancelled",
+                            ENDS
+                                    + "plot IN ('CANCELLED_AT_ONCE', 'CANCELLED_NEXT') AND (state <> 'CANCELLED' OR s.id IN (SELECT saga FROM effects WHERE done))"),
                     new Rule(
                             "not stopped",
                             ENDS + "plot IN ('REFUSAL', 'EXPIRED_WAIT') AND state = 'SUCCEEDED'"),

@@ -5,6 +5,8 @@ import io.mpreg.ledger.app.Entry;
 import io.mpreg.ledger.app.Routes;
 import io.mpreg.ledger.app.Saga;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 
 /** The nodes on which the ledger runs, numbered from 0. */
@@ -23,6 +25,9 @@ public interface Site {
                     "mpreg.pubsub.durable-messages",
                     Integer.toString(Routes.DEPTH));
 
+    /** The editions that the application can have, the default first. */
+    List<String> EDITIONS = List.of("0.6", "0.5", "0.4");
+
     /** A step of a run. */
     @FunctionalInterface
     interface Action {
@@ -39,6 +44,13 @@ public interface Site {
     }
 
     int nodes();
+
+    String edition();
+
+    /** Returns whether a node still runs the release from which the site upgrades. */
+    default boolean hasOldNodes() {
+        return false;
+    }
 
     /** Returns whether the other nodes go on when one is lost. */
     default boolean hasFailover() {
@@ -59,8 +71,26 @@ public interface Site {
     /** Starts a saga at a node. Any failure is an exception. */
     void start(int node, Saga saga) throws Exception;
 
+    /** Calls {@link io.mpreg.ledger.app.Desk#startAndPost} at a node. */
+    void startAndPost(int node, Saga saga, List<Entry> entries) throws Exception;
+
+    /** Calls {@link io.mpreg.ledger.app.Desk#sendNumbers} at a node. */
+    void sendNumbers(int node, int limit) throws Exception;
+
+    /** Calls {@link io.mpreg.ledger.app.SagaDesk#cancelAndApprove} at a node. */
+    void cancelAndApprove(int node, Saga saga) throws Exception;
+
+    /** Calls {@link io.mpreg.ledger.app.SagaDesk#cancelAndRollBack} at a node. */
+    void cancelAndRollBack(int node, Saga saga) throws Exception;
+
+    /** Ends the first wait of a saga, at a node. */
+    void approve(int node, Saga saga) throws Exception;
+
     /** Returns a client that does not belong to the application. All nodes must run. */
     MpregClient client();
+
+    /** Returns the time of the nodes. Any thread may ask. */
+    Instant now();
 
     /** Lets time pass. */
     void pass(Duration time) throws InterruptedException;
@@ -68,11 +98,25 @@ public interface Site {
     /** Returns the time in which work must be done if no fault concerns it. */
     Duration promptly();
 
+    /** Returns the time in which the outbox rows of a lost server must reach their targets. */
+    Duration takeoverLimit();
+
     /** Lets a weekend pass, or as much of it as the site can afford. */
     void passWeekend() throws InterruptedException;
 
     /** Runs a load, and strikes while its work is under way. */
     void strikeAmid(Action load, Action strike) throws Exception;
+
+    /** Runs an action, during which the site may hold the nodes' threads around their commits. */
+    default void trapCommits(Action action) throws Exception {
+        action.run();
+    }
+
+    /**
+     * Keeps the rows that a node commits from now on in the outbox, until a fault strikes that
+     * node. Another thread may call this while the run waits for a desk.
+     */
+    void detain(int node);
 
     void kill(int node) throws Exception;
 
@@ -85,8 +129,36 @@ public interface Site {
     /** Cuts a node off from the others. It keeps its database and its clients. */
     void cut(int node) throws Exception;
 
-    /** Ends a pause or cut, and waits until the next node may fail. */
+    /**
+     * Ends a detained node without a sign to the others or the database, which keeps its sessions
+     * until {@link #endSessions}.
+     */
+    void vanish(int node) throws Exception;
+
+    /** Ends the sessions of a vanished node, as the database's keepalives do at last. */
+    void endSessions() throws Exception;
+
+    /** Cuts a detained node off from the others and from the database. */
+    void isolate(int node) throws Exception;
+
+    /** Cuts a detained node off from the database only. */
+    void blind(int node) throws Exception;
+
+    /** Lets a pair complete its takeover after a kill, pause or cut. */
+    default void awaitTakeover() throws Exception {}
+
+    /** Returns whether {@code mpreg check} finds nothing at a node; false if the site lacks it. */
+    default boolean isCalledHealthy(int node) throws Exception {
+        return false;
+    }
+
+    /** Ends a pause or any cut, and waits until the next node may fail. */
     void heal() throws Exception;
+
+    /**
+     * Stops a node if it runs, starts it with this build, and waits until the next one may fail.
+     */
+    void upgrade(int node) throws Exception;
 
     /** Gives all nodes a version, and waits until it runs. */
     void deploy(Version version) throws Exception;

@@ -92,6 +92,13 @@ public final class Tables implements AutoCloseable {
         return numbers;
     }
 
+    /**
+     * Counts PostgreSQL's sessions of clients that meet a condition on {@code pg_stat_activity}.
+     */
+    long sessions(String condition) throws SQLException {
+        return count("pg_stat_activity WHERE backend_type = 'client backend' AND " + condition);
+    }
+
     /** Sums up a query for the {@code kind} and {@code id} of the entries that break a rule. */
     List<Violation> violations(String rule, String query) throws SQLException {
         List<Violation> found = new ArrayList<>();

@@ -5,10 +5,12 @@ import io.mpreg.ledger.app.Routes;
 import io.mpreg.ledger.app.Saga;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The entries and sagas that a run posts, and its waits for their work. */
@@ -16,6 +18,9 @@ final class Traffic {
 
     /** The time for work that a fault has hit: the takeover of an outbox, or a retry's pause. */
     static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    /** Two entries of each partner, so that each key has an order. */
+    static final int WAVE = 2 * Entry.PARTNERS;
 
     /** The sagas of one load. Two loads stay below the nodes' limit of open workflows. */
     private static final int SAGAS = 2 * Entry.PARTNERS;
@@ -25,13 +30,19 @@ final class Traffic {
 
     private final Site site;
     private final Tables tables;
+    private final Pauses pauses;
     private final Random random;
+
+    /** The sagas that have not had their next transaction. */
+    private final List<Saga> awaitingNext = new ArrayList<>();
+
     private long lastId;
     private long lastSaga;
 
-    Traffic(Site site, Tables tables, long seed) {
+    Traffic(Site site, Tables tables, Pauses pauses, long seed) {
         this.site = site;
         this.tables = tables;
+        this.pauses = pauses;
         this.random = new Random(seed);
         this.lastSaga = random.nextInt(1_000_000) * 1_000L;
     }
@@ -44,8 +55,21 @@ final class Traffic {
         return lastId;
     }
 
+    long lastSaga() {
+        return lastSaga;
+    }
+
+    /** Returns whether a cancellation follows its transaction, as it does from edition 0.6 on. */
+    boolean cancellationsJoin() {
+        return site.edition().compareTo("0.6") >= 0;
+    }
+
+    private List<Integer> allNodes() {
+        return IntStream.range(0, site.nodes()).boxed().toList();
+    }
+
     void post(int entries) throws Exception {
-        post(entries, IntStream.range(0, site.nodes()).boxed().toList());
+        post(entries, allNodes());
     }
 
     /**
@@ -60,6 +84,7 @@ final class Traffic {
             }
             if (i < SAGAS) {
                 startSaga(node);
+                followUp(nodes);
             }
         }
     }
@@ -70,17 +95,77 @@ final class Traffic {
             throw new IllegalStateException("the desk has not declined an entry");
         }
         insist(() -> site.post(node, entry), "entries WHERE id = " + entry.id());
+        pauses.posted(entry);
     }
 
     void startSagas() throws Exception {
         for (int i = 0; i < SAGAS; i++) {
             startSaga(random.nextInt(site.nodes()));
+            followUp();
         }
     }
 
     private void startSaga(int node) throws Exception {
-        Saga saga = Saga.of(++lastSaga);
+        Saga saga = nextSaga(this::isPromised);
         insist(() -> site.start(node, saga), "sagas WHERE id = " + saga.id());
+        started(saga);
+    }
+
+    private Saga nextSaga(Predicate<Saga.Plot> fits) {
+        Saga saga;
+        do {
+            saga = Saga.of(++lastSaga);
+        } while (!fits.test(saga.plot()));
+        return saga;
+    }
+
+    /** Returns whether the site's releases and edition promise a certain end for a plot. */
+    private boolean isPromised(Saga.Plot plot) {
+        return switch (plot) {
+            case CANCELLED_AT_ONCE, CANCELLATION_ROLLED_BACK -> cancellationsJoin();
+            case CANCELLED_NEXT -> !site.hasOldNodes();
+            default -> true;
+        };
+    }
+
+    private void started(Saga saga) {
+        pauses.started(saga);
+        if (saga.plot().hasNextTransaction()) {
+            awaitingNext.add(saga);
+        }
+    }
+
+    void followUp() {
+        followUp(allNodes());
+    }
+
+    /** Tries the next transaction of each saga that awaits one, at any of some nodes. */
+    void followUp(List<Integer> nodes) {
+        awaitingNext.removeIf(saga -> followUp(saga, nodes.get(random.nextInt(nodes.size()))));
+    }
+
+    private boolean followUp(Saga saga, int node) {
+        if (saga.plot() == Saga.Plot.CANCELLED_NEXT) {
+            return succeeds(() -> site.cancelAndApprove(node, saga));
+        }
+        if (succeeds(() -> site.cancelAndRollBack(node, saga))) {
+            throw new IllegalStateException("the desk has not rolled a cancellation back");
+        }
+        return succeeds(() -> site.approve(node, saga));
+    }
+
+    /**
+     * Commits the last transaction of a node before its fault: an entry, and a saga that the next
+     * transaction cancels. Returns that saga.
+     */
+    Saga postLast(int node) throws Exception {
+        Saga.Plot wanted = site.hasOldNodes() ? Saga.Plot.NONE : Saga.Plot.CANCELLED_NEXT;
+        Saga saga = nextSaga(wanted::equals);
+        List<Entry> entries = hasEntries() ? List.of(Entry.of(++lastId)) : List.of();
+        site.startAndPost(node, saga, entries);
+        started(saga);
+        entries.forEach(pauses::posted);
+        return saga;
     }
 
     private void insist(Site.Action commit, String row) throws Exception {
@@ -97,10 +182,19 @@ final class Traffic {
     void offer(int entries, int node) {
         boolean taken = true;
         for (int i = 0; i < entries && taken; i++) {
-            taken =
-                    succeeds(() -> site.start(node, Saga.of(++lastSaga)))
-                            && (!hasEntries()
-                                    || succeeds(() -> site.post(node, Entry.of(++lastId))));
+            taken = succeeds(() -> offer(node));
+        }
+    }
+
+    private void offer(int node) throws Exception {
+        // After a failure, nobody would know whether a next transaction is due.
+        Saga saga = nextSaga(plot -> isPromised(plot) && !plot.hasNextTransaction());
+        site.start(node, saga);
+        started(saga);
+        if (hasEntries()) {
+            Entry entry = Entry.of(++lastId);
+            site.post(node, entry);
+            pauses.posted(entry);
         }
     }
 

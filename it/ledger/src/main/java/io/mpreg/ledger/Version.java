@@ -22,8 +22,8 @@ public enum Version {
 
     public List<Class<?>> beans() {
         return switch (this) {
-            case FIRST -> sagasAnd(Desk.class, Receivers.class, FirstNames.class);
-            case RENAMED -> sagasAnd(Desk.class, Receivers.class, SecondNames.class);
+            case FIRST -> sagasAnd(Receivers.class, FirstNames.class);
+            case RENAMED -> sagasAnd(Receivers.class, SecondNames.class);
             case SAGAS -> sagasAnd();
             case ABSENT -> List.of();
         };
@@ -34,6 +34,7 @@ public enum Version {
                         Stream.of(others),
                         Stream.of(
                                 Bookkeeper.class,
+                                Desk.class,
                                 ReceiptClerk.class,
                                 SagaDesk.class,
                                 SagaProvider.class))

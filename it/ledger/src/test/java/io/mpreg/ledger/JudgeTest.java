@@ -79,12 +79,12 @@ class JudgeTest {
 
     @ParameterizedTest
     @CsvSource({"1," + MockPartners.FAILING_TRIES, "2," + MockPartners.HEALTHY_TRIES})
-    void oneCallBeyondTheBoundIsNamed(long id, int bound) throws SQLException {
+    void oneCallBeyondTheBoundIsNamed(long id, int bound) throws Exception {
         MockPartners partners = new MockPartners();
         partners.fail(1, Request.NOTIFY, Answer.BREAKER_OPEN);
         for (int made = 0; made <= bound; made++) {
             assertThat(verdict()).isEmpty();
-            partners.call(Request.CHECK, Kind.GROUP, Entry.of(id));
+            partners.at(0).call(Request.CHECK, Kind.GROUP, Entry.of(id));
             partners.writeTo(tables);
         }
         assertThat(verdict()).containsExactly(new Violation("too many calls", Kind.GROUP, 1, id));

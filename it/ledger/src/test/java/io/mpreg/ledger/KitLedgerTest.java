@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -18,7 +20,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** The ledger on the test kit and PostgreSQL. The module's README has the properties. */
@@ -28,6 +29,9 @@ class KitLedgerTest {
     private static final boolean SAGAS_ONLY = Boolean.getBoolean("ledger.sagas-only");
 
     private static final int[] SIZES = {3, 1, 1, 2, 1, 1};
+
+    /** The highest value of each figure in all seeds. */
+    private static final Map<String, Long> HIGHEST = new TreeMap<>();
 
     private static DatabaseServer database;
     private static Tables tables;
@@ -52,19 +56,22 @@ class KitLedgerTest {
 
     @AfterAll
     static void stopDatabase() throws Exception {
+        HIGHEST.forEach((name, value) -> System.out.println("highest " + name + " " + value));
         pool.close();
         tables.close();
         database.close();
     }
 
     /**
-     * The seeds take the faults in turn. A fault has three nodes at every sixth of its turns, and a
-     * pair as often.
+     * The seeds take the faults in turn. Most faults have three nodes at every sixth of their
+     * turns, and a pair as often. Those that concern the relays of several servers have a cluster
+     * more often.
      */
     @TestFactory
     Stream<DynamicTest> everyDurableMethodTakesEffectOnce() {
+        String chosen = System.getProperty("ledger.faults", "");
         List<LedgerFault> faults =
-                LedgerFault.parse(System.getProperty("ledger.faults", "")).stream()
+                LedgerFault.parse(chosen, Integer.getInteger("ledger.nodes", 3) > 1).stream()
                         .filter(fault -> !(SAGAS_ONLY && fault.needsEntries()))
                         .toList();
         int first = Integer.getInteger("ledger.first", 0);
@@ -72,39 +79,49 @@ class KitLedgerTest {
                 .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed, faults)));
     }
 
-    /* With this seed, the loser's node has parked rows that the winner must take over. */
-    @Test
-    void allWorkGoesOnAtTheWinnerOfAPairsCut() throws SQLException {
-        run(1, List.of(LedgerFault.CUT), 2);
+    private static int nodes(int seed, List<LedgerFault> faults) {
+        int turn = seed / faults.size();
+        return switch (faults.get(seed % faults.size())) {
+            case ISOLATE -> 3;
+            case KILL -> new int[] {3, 2, 1}[turn % 3];
+            case CUT, BACKLOG, VANISH, BLIND -> 3 - turn % 2;
+            default -> SIZES[(turn + seed % faults.size()) % SIZES.length];
+        };
     }
 
     private static void run(int seed, List<LedgerFault> faults) throws SQLException {
-        int size = SIZES[(seed / faults.size() + seed % faults.size()) % SIZES.length];
-        run(seed, faults, Integer.getInteger("ledger.nodes", size));
-    }
-
-    private static void run(int seed, List<LedgerFault> faults, int nodes) throws SQLException {
+        int nodes = Integer.getInteger("ledger.nodes", nodes(seed, faults));
         int rounds = Integer.getInteger("ledger.rounds", 1);
         List<String> schedule = new ArrayList<>();
         Supplier<String> title = () -> "seed %d, nodes %d, %s".formatted(seed, nodes, schedule);
         MockPartners partners = new MockPartners();
         tables.clear();
-        List<Violation> violations;
+        Findings findings;
         try (KitSite site =
                 new KitSite(
                         nodes, SAGAS_ONLY ? Version.SAGAS : Version.FIRST, pool, partners, seed)) {
-            violations =
+            findings =
                     new LedgerRun(site, database, tables, partners, seed, schedule::add)
                             .run(
                                     rounds == 1
                                             ? List.of(faults.get(seed % faults.size()))
-                                            : faults,
+                                            : faults.stream()
+                                                    .filter(fault -> fits(fault, nodes))
+                                                    .toList(),
                                     rounds);
         } catch (Exception | AssertionError e) {
             System.out.println(title.get() + ": " + e);
             throw new AssertionError(title.get(), e);
         }
+        List<Violation> violations = findings.violations();
         System.out.println(title.get() + ": " + (violations.isEmpty() ? "ok" : violations));
+        findings.knownFailures().forEach(line -> System.out.println("seed " + seed + ", " + line));
+        findings.figures()
+                .forEach((name, series) -> HIGHEST.merge(name, (long) series.max(), Math::max));
         assertThat(violations).as(title).isEmpty();
+    }
+
+    private static boolean fits(LedgerFault fault, int nodes) {
+        return fault == LedgerFault.ISOLATE ? nodes > 2 : nodes > 1 || !fault.needsFailover();
     }
 }

@@ -13,23 +13,24 @@ import io.mpreg.api.MpregException;
 import io.mpreg.bench.UsageException;
 import io.mpreg.bench.server.Database;
 import io.mpreg.bench.server.TestUsers;
-import io.mpreg.engine.gate.Action;
 import io.mpreg.ledger.app.Desk;
 import io.mpreg.ledger.app.Entry;
 import io.mpreg.ledger.app.PartnerService;
 import io.mpreg.ledger.app.Saga;
 import io.mpreg.ledger.app.SagaDesk;
-import io.mpreg.test.ClusterNode;
 import io.mpreg.test.TestCluster;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -39,10 +40,12 @@ final class KitSite implements Site, AutoCloseable {
 
     private static final String DATA_SOURCE = "jdbc/ledger";
 
-    private record Surroundings(DataSource pool, PartnerService partners, CommitTrap trap) {}
+    private record Surroundings(DataSource pool, MockPartners partners, CommitTrap trap) {}
 
     private static final AtomicReference<Surroundings> CURRENT = new AtomicReference<>();
 
+    private final String edition = System.getProperty("ledger.edition", EDITIONS.get(0));
+    private final List<DatabaseLink> vanished = new ArrayList<>();
     private final CommitTrap trap;
     private final Version first;
     private final TestCluster cluster;
@@ -51,31 +54,48 @@ final class KitSite implements Site, AutoCloseable {
     @Singleton
     static class Resources {
         private final Surroundings around = CURRENT.get();
-        private final AtomicBoolean dead = new AtomicBoolean();
+        private final DatabaseLink link = new DatabaseLink(around.trap);
+        private volatile int node;
 
         @Produces
         @Singleton
         @Named(DATA_SOURCE)
         DataSource database(TransactionSynchronizationRegistry jta) {
-            return around.trap.guard(around.pool, jta, dead);
+            return link.to(around.pool, jta);
         }
 
         @Produces
         PartnerService partners() {
-            return around.partners;
+            return (request, kind, entry) -> around.partners.at(node).call(request, kind, entry);
         }
     }
 
-    KitSite(int nodes, Version first, DataSource pool, PartnerService partners, long seed) {
+    KitSite(int nodes, Version first, DataSource pool, MockPartners partners, long seed) {
         this.first = first;
         trap = new CommitTrap(seed);
         CURRENT.set(new Surroundings(pool, partners, trap));
         Map<String, String> keys = new HashMap<>(NODE_KEYS);
-        keys.putAll(Site.applicationKeys(System.getProperty("ledger.edition", "0.5"), DATA_SOURCE));
+        keys.putAll(Site.applicationKeys(edition, DATA_SOURCE));
         if (nodes == 2) {
             keys.put("mpreg.cluster.witness", DATA_SOURCE);
         }
         cluster = TestCluster.start(nodes, keys, beans(first));
+        numberNodes();
+    }
+
+    /** Tells the applications their nodes, which a start has made them forget. */
+    private void numberNodes() {
+        for (int node = 0; node < nodes(); node++) {
+            bean(node, Resources.class).node = node;
+        }
+    }
+
+    private <T> T bean(int node, Class<T> type) {
+        return cluster.nodes().get(node).bean(type);
+    }
+
+    private DatabaseLink link(int node) {
+        return bean(node, Resources.class).link;
     }
 
     /** Opens a JTA pool, which all nodes and runs share because connections are costly. */
@@ -116,6 +136,11 @@ final class KitSite implements Site, AutoCloseable {
     }
 
     @Override
+    public String edition() {
+        return edition;
+    }
+
+    @Override
     public boolean hasFailover() {
         return nodes() > 1;
     }
@@ -127,12 +152,43 @@ final class KitSite implements Site, AutoCloseable {
 
     @Override
     public void post(int node, Entry entry) throws SQLException {
-        cluster.nodes().get(node).bean(Desk.class).post(entry);
+        bean(node, Desk.class).post(entry);
     }
 
     @Override
     public void start(int node, Saga saga) throws SQLException {
-        cluster.nodes().get(node).bean(SagaDesk.class).start(saga, cluster.now());
+        bean(node, SagaDesk.class).start(saga, cluster.now());
+    }
+
+    @Override
+    public void startAndPost(int node, Saga saga, List<Entry> entries)
+            throws IOException, SQLException {
+        bean(node, Desk.class).startAndPost(saga, entries, cluster.now());
+    }
+
+    @Override
+    public void sendNumbers(int node, int limit) {
+        bean(node, Desk.class).sendNumbers(limit);
+    }
+
+    @Override
+    public void cancelAndApprove(int node, Saga saga) {
+        bean(node, SagaDesk.class).cancelAndApprove(saga);
+    }
+
+    @Override
+    public void cancelAndRollBack(int node, Saga saga) {
+        bean(node, SagaDesk.class).cancelAndRollBack(saga);
+    }
+
+    @Override
+    public void approve(int node, Saga saga) {
+        bean(node, SagaDesk.class).approve(saga);
+    }
+
+    @Override
+    public Instant now() {
+        return cluster.now();
     }
 
     @Override
@@ -151,6 +207,11 @@ final class KitSite implements Site, AutoCloseable {
     }
 
     @Override
+    public Duration takeoverLimit() {
+        return Duration.ofSeconds(10);
+    }
+
+    @Override
     public void passWeekend() {
         for (int i = 0; i < 2; i++) {
             cluster.advance(Duration.ofSeconds(30));
@@ -161,26 +222,39 @@ final class KitSite implements Site, AutoCloseable {
 
     @Override
     public void strikeAmid(Action load, Action strike) throws Exception {
+        trapCommits(
+                () -> {
+                    load.run();
+                    cluster.advance(Duration.ofMillis(50));
+                    strike.run();
+                });
+    }
+
+    @Override
+    public void trapCommits(Action action) throws Exception {
         trap.set();
         try {
-            load.run();
-            cluster.advance(Duration.ofMillis(50));
-            strike.run();
+            action.run();
         } finally {
             trap.release();
         }
     }
 
     @Override
+    public void detain(int node) {
+        link(node).fallSilent();
+    }
+
+    @Override
     public void kill(int node) {
-        ClusterNode victim = cluster.nodes().get(node);
-        victim.bean(Resources.class).dead.set(true);
-        victim.kill();
+        link(node).end();
+        cluster.nodes().get(node).kill();
     }
 
     @Override
     public void restart(int node) {
         cluster.nodes().get(node).restart();
+        numberNodes();
     }
 
     @Override
@@ -200,21 +274,63 @@ final class KitSite implements Site, AutoCloseable {
     @Override
     public void cut(int node) {
         cluster.nodes().get(node).isolate();
+        link(node).resume();
+    }
+
+    @Override
+    public void vanish(int node) {
+        vanished.add(link(node));
+        cluster.nodes().get(node).kill();
+    }
+
+    @Override
+    public void endSessions() {
+        vanished.forEach(DatabaseLink::end);
+        vanished.clear();
+    }
+
+    @Override
+    public void isolate(int node) {
+        if (nodes() == 2) {
+            throw new UsageException("the test kit cannot cut a node off from its witness");
+        }
+        cluster.nodes().get(node).isolate();
+    }
+
+    @Override
+    public void blind(int node) {
+        // A detained node has lost its database already.
     }
 
     @Override
     public void heal() {
+        resumeLinks();
         cluster.heal();
+    }
+
+    private void resumeLinks() {
+        cluster.running().forEach(node -> node.bean(Resources.class).link.resume());
+    }
+
+    @Override
+    public void upgrade(int node) {
+        throw new UsageException("the test kit has only one release");
     }
 
     @Override
     public void deploy(Version version) {
         cluster.nodes().forEach(node -> node.restartWith(beans(version)));
+        if (version != Version.ABSENT) {
+            numberNodes();
+        }
     }
 
     @Override
     public void close() {
         try (cluster) {
+            // After a failure, held transactions would keep their locks from the next run.
+            endSessions();
+            resumeLinks();
             // The faults make methods fail, and the judge decides whether that did harm.
             cluster.takeFailures();
         }

@@ -32,6 +32,9 @@ class SagaJudgeTest {
         unfinished              | 2 | DELETE FROM saga_ends WHERE id = 2
         ended twice             | 1 | INSERT INTO saga_ends VALUES (1, 'SUCCEEDED', 1)
         undone without a reason | 2 | UPDATE sagas SET plot = 'NONE'
+        undone without a reason | 2 | UPDATE sagas SET plot = 'CANCELLATION_ROLLED_BACK'
+        shipped although cancelled | 1 | UPDATE sagas SET plot = 'CANCELLED_AT_ONCE' WHERE id = 1
+        shipped although cancelled | 2 | UPDATE sagas SET plot = 'CANCELLED_NEXT' WHERE id = 2; UPDATE saga_ends SET state = 'CANCELLED'
         not stopped             | 1 | UPDATE sagas SET plot = 'EXPIRED_WAIT'
         changed after its end   | 2 | UPDATE saga_ends SET rows_seen = 2 WHERE id = 2
         step missing            | 1 | DELETE FROM booked_by_step WHERE id = 10

@@ -2,6 +2,7 @@ package io.mpreg.faults.ledger;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.bench.Await;
+import io.mpreg.bench.server.BuildTree;
 import io.mpreg.bench.server.Servers;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
@@ -18,13 +19,19 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The ledger on the servers of a rig. */
@@ -39,14 +46,21 @@ final class ServerSite implements Site, AutoCloseable {
     private final LedgerArchive archive;
     private final Duration weekend;
     private final Random random;
+    private final Consumer<String> progress;
     private @Nullable RemoteMpregClient client;
     private int deployment;
 
-    ServerSite(Rig rig, LedgerArchive archive, Duration weekend, long seed) {
+    ServerSite(
+            Rig rig,
+            LedgerArchive archive,
+            Duration weekend,
+            long seed,
+            Consumer<String> progress) {
         this.rig = rig;
         this.archive = archive;
         this.weekend = weekend;
         this.random = new Random(seed);
+        this.progress = progress;
     }
 
     /** Starts the servers that do not run, and waits for the application on all. */
@@ -92,18 +106,69 @@ final class ServerSite implements Site, AutoCloseable {
     }
 
     @Override
+    public String edition() {
+        return archive.edition();
+    }
+
+    @Override
+    public boolean hasOldNodes() {
+        return rig.hasOutdatedNodes();
+    }
+
+    @Override
     public boolean hasFailover() {
         return rig.plan().replicas() > 1;
     }
 
     @Override
     public void post(int node, Entry entry) throws IOException, InterruptedException {
-        ask(rig.nodes().get(node), "entries?id=" + entry.id());
+        desk(node, "post?id=" + entry.id());
     }
 
     @Override
     public void start(int node, Saga saga) throws IOException, InterruptedException {
-        ask(rig.nodes().get(node), "sagas?id=" + saga.id());
+        desk(node, "start?id=" + saga.id());
+    }
+
+    @Override
+    public void startAndPost(int node, Saga saga, List<Entry> entries)
+            throws IOException, InterruptedException {
+        desk(
+                node,
+                "start-and-post?id="
+                        + saga.id()
+                        + entries.stream()
+                                .map(entry -> "&entry=" + entry.id())
+                                .collect(Collectors.joining()));
+    }
+
+    @Override
+    public void sendNumbers(int node, int limit) throws IOException, InterruptedException {
+        desk(node, "send-numbers?id=" + limit);
+    }
+
+    @Override
+    public void cancelAndApprove(int node, Saga saga) throws IOException, InterruptedException {
+        desk(node, "cancel-and-approve?id=" + saga.id());
+    }
+
+    @Override
+    public void cancelAndRollBack(int node, Saga saga) throws IOException, InterruptedException {
+        desk(node, "cancel-and-roll-back?id=" + saga.id());
+    }
+
+    @Override
+    public void approve(int node, Saga saga) throws IOException, InterruptedException {
+        desk(node, "approve?id=" + saga.id());
+    }
+
+    private void desk(int node, String request) throws IOException, InterruptedException {
+        ask(rig.nodes().get(node), "desk/" + request);
+    }
+
+    @Override
+    public Instant now() {
+        return Instant.now();
     }
 
     @Override
@@ -127,6 +192,12 @@ final class ServerSite implements Site, AutoCloseable {
         return Duration.ofMinutes(2);
     }
 
+    /* The target is 10 s, but the servers of a check share their processors. */
+    @Override
+    public Duration takeoverLimit() {
+        return Duration.ofSeconds(30);
+    }
+
     @Override
     public void passWeekend() throws InterruptedException {
         pass(weekend);
@@ -146,9 +217,20 @@ final class ServerSite implements Site, AutoCloseable {
         work.get();
     }
 
+    /* A replicated queue takes no row from a node that reaches no other. */
+    @Override
+    public void detain(int node) {
+        rig.partition(List.of(rig.nodes().get(node)));
+    }
+
+    private void endDetention() {
+        rig.partition(List.of());
+    }
+
     @Override
     public void kill(int node) throws IOException, InterruptedException {
         strike(Fault.KILL, node);
+        endDetention();
     }
 
     @Override
@@ -172,6 +254,65 @@ final class ServerSite implements Site, AutoCloseable {
     }
 
     @Override
+    public void vanish(int node) throws IOException, InterruptedException {
+        disconnect();
+        rig.vanish(rig.nodes().get(node));
+    }
+
+    @Override
+    public void endSessions() throws IOException {
+        rig.endSessions();
+    }
+
+    @Override
+    public void isolate(int node) {
+        disconnect();
+        rig.cutDatabase(rig.nodes().get(node));
+    }
+
+    @Override
+    public void blind(int node) {
+        rig.cutDatabase(rig.nodes().get(node));
+        endDetention();
+    }
+
+    @Override
+    public void awaitTakeover() throws IOException, InterruptedException {
+        if (rig.plan().hasWitness()) {
+            rig.awaitTakeover();
+        }
+    }
+
+    @Override
+    public boolean isCalledHealthy(int node) throws IOException, InterruptedException {
+        Process check =
+                new ProcessBuilder(
+                                new BuildTree(archive.root()).commandLine().toString(),
+                                "check",
+                                "--on",
+                                rig.nodes().get(node).spec().http())
+                        .redirectErrorStream(true)
+                        .start();
+        String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        progress.accept("mpreg check says: " + output.strip());
+        return check.waitFor() == 0;
+    }
+
+    @Override
+    public void upgrade(int node) throws IOException, InterruptedException {
+        disconnect();
+        RigNode server = rig.nodes().get(node);
+        rig.upgrade(server);
+        makeWhole();
+        progress.accept(
+                "the releases are "
+                        + server.ask("cluster.members", Map.of()).objects("members").stream()
+                                .map(member -> member.text("node") + " " + member.text("version"))
+                                .sorted()
+                                .toList());
+    }
+
+    @Override
     public void heal() throws IOException, InterruptedException {
         makeWhole();
     }
@@ -188,9 +329,6 @@ final class ServerSite implements Site, AutoCloseable {
     private void strike(Fault fault, int node) throws IOException, InterruptedException {
         disconnect();
         rig.strike(fault, rig.nodes().get(node));
-        if (rig.plan().hasWitness()) {
-            rig.awaitTakeover();
-        }
     }
 
     private void disconnect() {

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +33,7 @@ import java.util.function.BiPredicate;
 public final class ProxyNetwork implements Closeable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Proxy> proxies = new CopyOnWriteArrayList<>();
+    private final Set<Socket> abandoned = new HashSet<>();
     private BiPredicate<String, String> cut = (from, to) -> false;
 
     private volatile Optional<Duration> delay = Optional.empty();
@@ -73,8 +75,23 @@ public final class ProxyNetwork implements Closeable {
         cut((from, to) -> false);
     }
 
-    private synchronized void awaitPassage(String from, String to) throws InterruptedException {
-        while (cut.test(from, to)) {
+    /** Keeps a proxy's present connections cut, whereas later ones may pass. */
+    synchronized void abandon(Proxy proxy) {
+        abandoned.addAll(proxy.open);
+    }
+
+    /** Ends the abandoned connections. The bytes that they hold back are lost. */
+    synchronized void endAbandoned() throws IOException {
+        for (Socket socket : abandoned) {
+            socket.close();
+        }
+        abandoned.clear();
+        notifyAll();
+    }
+
+    private synchronized void awaitPassage(String from, String to, Socket caller)
+            throws InterruptedException {
+        while (cut.test(from, to) || abandoned.contains(caller)) {
             wait();
         }
     }
@@ -168,10 +185,10 @@ public final class ProxyNetwork implements Closeable {
             run(
                     () -> {
                         try (in) {
-                            copy(out, in, () -> awaitPassage(callee, caller.getNow("")));
+                            copy(out, in, () -> awaitPassage(callee, caller.getNow(""), in));
                         }
                     });
-            Work passage = () -> awaitPassage(caller.getNow(""), callee);
+            Work passage = () -> awaitPassage(caller.getNow(""), callee, in);
             if (!caller.isDone()) {
                 identify(
                         new DataInputStream(in.getInputStream()),

@@ -20,13 +20,13 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -50,7 +50,7 @@ public final class Rig implements Closeable {
     /** The start of the names that may cross from the federated cluster. */
     public static final String NEAR_PREFIX = "near.";
 
-    private final Set<RigNode> outdated = new HashSet<>();
+    private final Set<RigNode> outdated = ConcurrentHashMap.newKeySet();
     private final DiskFaults disks = new DiskFaults();
 
     private final Servers servers;
@@ -80,8 +80,22 @@ public final class Rig implements Closeable {
 
     /** Installs the servers, each with this setup. */
     public Rig(Path root, RigPlan plan, ServerSetup setup) throws IOException {
-        database = plan.hasWitness() ? new RigDatabase(root, plan, setup.database()) : null;
-        this.setup = database == null ? setup : setup.withDatabase(database.forNodes());
+        this(root, plan, setup, false);
+    }
+
+    /**
+     * Installs the servers, each with this setup.
+     *
+     * @param proxiedDatabase whether the nodes reach the setup's database through proxies, as they
+     *     always reach a witness
+     */
+    public Rig(Path root, RigPlan plan, ServerSetup setup, boolean proxiedDatabase)
+            throws IOException {
+        database =
+                proxiedDatabase || plan.hasWitness()
+                        ? new RigDatabase(root, plan, setup.database())
+                        : null;
+        this.setup = setup;
         this.servers = new Servers(root);
         // An open breaker would keep the load away from a node for a minute after each fault.
         this.plan = plan.withDefault("mpreg.transport.breaker", "false");
@@ -145,7 +159,8 @@ public final class Rig implements Closeable {
     }
 
     private RigNode install(NodeSpec spec) throws IOException {
-        servers.install(spec, setup);
+        servers.install(
+                spec, database == null ? setup : setup.withDatabase(database.forNode(spec.node())));
         if (plan.build().isPresent()) {
             servers.deploy(spec, plan.build().get());
         }
@@ -172,8 +187,8 @@ public final class Rig implements Closeable {
 
     /** Adds these faults in turn to the awaited takeovers, if the rig has a witness. */
     public void troubleDatabase(List<DatabaseFault> faults, Consumer<String> progress) {
-        if (database != null) {
-            database.plan(faults, progress);
+        if (plan.hasWitness()) {
+            database().plan(faults, progress);
         }
     }
 
@@ -366,6 +381,20 @@ public final class Rig implements Closeable {
         }
     }
 
+    /** Returns whether a node still has the build of {@link #beginWith}. */
+    public boolean hasOutdatedNodes() {
+        return !outdated.isEmpty();
+    }
+
+    /** Stops a node if it runs, and gives it the build of the plan. */
+    public void upgrade(RigNode node) throws IOException, InterruptedException {
+        if (node.process != null) {
+            stop(node);
+        }
+        deploy(node, Optional.empty());
+        outdated.remove(node);
+    }
+
     private static void suspend(RigNode node, boolean paused)
             throws IOException, InterruptedException {
         String command = "kill " + (paused ? "-STOP " : "-CONT ") + process(node).pid();
@@ -384,9 +413,8 @@ public final class Rig implements Closeable {
         switch (fault) {
             case KILL -> kill(node);
             case STOP -> {
-                if (outdated.remove(node)) {
-                    stop(node);
-                    deploy(node, Optional.empty());
+                if (outdated.contains(node)) {
+                    upgrade(node);
                 } else {
                     beginStop(node);
                 }
@@ -426,10 +454,35 @@ public final class Rig implements Closeable {
         cut((from, to) -> ids.contains(from) != ids.contains(to));
     }
 
+    /** Holds back the bytes between a node and its proxied database, until the rig heals. */
+    public void cutDatabase(RigNode node) {
+        database().cut(node.id());
+    }
+
+    /**
+     * Kills a node without a sign to the others or to its proxied database. The database keeps the
+     * node's sessions until {@link #endSessions}, even after a restart of the node.
+     */
+    public void vanish(RigNode node) throws IOException, InterruptedException {
+        partition(List.of(node));
+        cutDatabase(node);
+        kill(node);
+        database().abandonSessions(node.id());
+    }
+
+    /** Ends the sessions of vanished nodes. */
+    public void endSessions() throws IOException {
+        database().endAbandonedSessions();
+    }
+
+    private RigDatabase database() {
+        return Objects.requireNonNull(database, "the rig's database has no proxies");
+    }
+
     private void isolate(RigNode node, BiPredicate<String, String> directions) {
         cut(directions);
         // Either node of a pair with a witness may win.
-        if (database == null) {
+        if (!plan.hasWitness()) {
             node.isolation = new Object();
         }
     }
@@ -455,7 +508,7 @@ public final class Rig implements Closeable {
         if (isAwake(loser)) {
             loser.isolation = new Object();
         }
-        Objects.requireNonNull(database).afterTakeover(holder);
+        database().afterTakeover(holder);
         if (servesAlone(loser)) {
             throw new IllegalStateException("both nodes have taken over");
         }
@@ -495,7 +548,7 @@ public final class Rig implements Closeable {
         Await.cleared(disks::unhealed);
         awaitCurrent(nodes);
         Await.cleared(() -> nodes.stream().flatMap(Rig::unhealthyGroups).findFirst());
-        if (database != null) {
+        if (plan.hasWitness()) {
             Await.cleared(
                     () ->
                             nodes.stream()

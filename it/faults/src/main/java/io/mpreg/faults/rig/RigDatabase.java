@@ -10,12 +10,15 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The database of a rig's pair, which the nodes reach through a proxy, and its faults. */
+/** The database that each node of a rig reaches through a proxy of its own, and its faults. */
 final class RigDatabase implements Closeable {
     private static final int PORT_OFFSET = 100;
     private static final Duration SLOW_ONE_WAY = Duration.ofMillis(100);
@@ -29,7 +32,7 @@ final class RigDatabase implements Closeable {
     private final ProxyNetwork network = new ProxyNetwork();
     private final Optional<DatabaseServer> own;
     private final Database direct;
-    private final ProxyNetwork.Proxy proxy;
+    private final Map<String, ProxyNetwork.Proxy> proxies = new HashMap<>();
     private List<DatabaseFault> faults = List.of(DatabaseFault.NONE);
     private Consumer<String> progress = line -> {};
     private int takeovers;
@@ -39,7 +42,6 @@ final class RigDatabase implements Closeable {
         own = ofApplications.isPresent() ? Optional.empty() : Optional.of(start(root, plan));
         direct = ofApplications.orElseGet(() -> own.orElseThrow().database());
         network.delay(Duration.ZERO);
-        proxy = network.link("nodes", "database", direct.port());
     }
 
     private static DatabaseServer start(Path root, RigPlan plan) throws IOException {
@@ -54,8 +56,22 @@ final class RigDatabase implements Closeable {
         }
     }
 
-    Database forNodes() {
+    Database forNode(String node) throws IOException {
+        ProxyNetwork.Proxy proxy = network.link(node, "database", direct.port());
+        proxies.put(node, proxy);
         return direct.atPort(proxy.port()).withValidation();
+    }
+
+    void cut(String node) {
+        network.cut((from, to) -> from.equals(node) || to.equals(node));
+    }
+
+    void abandonSessions(String node) {
+        network.abandon(Objects.requireNonNull(proxies.get(node)));
+    }
+
+    void endAbandonedSessions() throws IOException {
+        network.endAbandoned();
     }
 
     void plan(List<DatabaseFault> inTurn, Consumer<String> told) {
@@ -84,7 +100,9 @@ final class RigDatabase implements Closeable {
             case AWAY -> {
                 network.cut((from, to) -> true);
                 TimeUnit.SECONDS.sleep(AWAY_SECONDS);
-                proxy.reset();
+                for (ProxyNetwork.Proxy proxy : proxies.values()) {
+                    proxy.reset();
+                }
             }
             case EMPTIED -> forget(EMPTY);
             case RESTORED -> forget(EMPTY, "INSERT INTO MPREG_VOTE SELECT * FROM VOTE_BACKUP");

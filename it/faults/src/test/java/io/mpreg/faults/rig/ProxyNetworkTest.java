@@ -37,6 +37,31 @@ class ProxyNetworkTest {
 
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void anAbandonedConnectionLosesItsBytesWhileANewOnePasses() throws IOException {
+        try (ProxyNetwork network = new ProxyNetwork();
+                ServerSocket server = new ServerSocket(0, 1, LOOPBACK)) {
+            ProxyNetwork.Proxy proxy = network.link("a", "b", server.getLocalPort());
+            try (Socket old = new Socket(LOOPBACK, proxy.port());
+                    Socket oldSession = server.accept()) {
+                old.getOutputStream().write(1);
+                assertThat(oldSession.getInputStream().read()).isOne();
+                network.abandon(proxy);
+                old.getOutputStream().write(2);
+                try (Socket fresh = new Socket(LOOPBACK, proxy.port());
+                        Socket freshSession = server.accept()) {
+                    fresh.getOutputStream().write(3);
+                    assertThat(freshSession.getInputStream().read()).isEqualTo(3);
+                    network.endAbandoned();
+                    assertThat(oldSession.getInputStream().readAllBytes()).isEmpty();
+                    fresh.getOutputStream().write(4);
+                    assertThat(freshSession.getInputStream().read()).isEqualTo(4);
+                }
+            }
+        }
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void delayedBytesArriveInOrderAndBeforeTheEnd() throws IOException {
         try (ProxyNetwork network = new ProxyNetwork();
                 ServerSocket server = new ServerSocket(0, 1, LOOPBACK)) {

@@ -69,7 +69,22 @@ class ChecksIT extends FaultTier {
 
     @Test
     void ledgerHasEachRowOnceAfterEachFault() throws Exception {
-        check(new LedgerWorkload(ROOT), "rounds=" + LedgerFault.parse("").size());
+        check(new LedgerWorkload(ROOT), "rounds=" + LedgerFault.parse("", true).size());
+    }
+
+    @Test
+    void ledgerLosesNoRowOfASilentServer() throws Exception {
+        check(new LedgerWorkload(ROOT), "faults=vanish,isolate,blind", "rounds=3");
+    }
+
+    @Test
+    void ledgerGoesOnAfterAFailoverOfTheDatabase() throws Exception {
+        check(new LedgerWorkload(ROOT), "nodes=1", "faults=standby");
+    }
+
+    @Test
+    void ledgerHasEachRowOnceAfterARollingUpgrade() throws Exception {
+        check(new LedgerWorkload(ROOT), "from=" + lastReleaseEar());
     }
 
     @Test

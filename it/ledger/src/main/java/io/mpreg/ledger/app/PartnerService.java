@@ -5,10 +5,14 @@ import java.io.IOException;
 /** The partners' service, which is outside every transaction. */
 public interface PartnerService {
 
-    /** The two requests of a booking: one before its row is written, and one after. */
+    /** The requests of the application. */
     enum Request {
+        /** Before the row of a booking is written. */
         CHECK,
-        NOTIFY
+        /** After that row is written. */
+        NOTIFY,
+        /** The last act of {@link Desk#startAndPost} before its commit. */
+        CONFIRM
     }
 
     /** The outcome of a request. */

@@ -15,6 +15,9 @@ import java.util.List;
 @ApplicationScoped
 public class Receivers {
 
+    /** The time between the due times of the schedule. */
+    public static final int PERIOD_SECONDS = 10;
+
     @Inject Bookkeeper books;
 
     @MpregConsumer(queue = Routes.QUEUE, concurrency = 2, maxDepth = Routes.DEPTH)
@@ -36,7 +39,7 @@ public class Receivers {
         books.bookAndSend(Kind.STREAM, entry);
     }
 
-    @MpregSchedule(name = "ledger-interest", every = "10s")
+    @MpregSchedule(name = "ledger-interest", every = PERIOD_SECONDS + "s")
     public void addInterest(Instant due) throws IOException, SQLException {
         books.bookAndSend(Kind.SCHEDULE, Entry.of(due.getEpochSecond()));
     }

@@ -12,6 +12,7 @@ public final class Routes {
     public static final String QUEUE = "ledger-entries";
     public static final String BOUND_QUEUE = "ledger-bound";
     public static final String RECEIPTS = "ledger-receipts";
+    public static final String NUMBERS = "ledger-numbers";
 
     /** The entries that fill a queue or a persistent name. */
     public static final int DEPTH = 16;

@@ -21,7 +21,25 @@ public record Saga(long id, Plot plot, Duration stopAfter, List<Part> parts) {
         REFUSAL,
         CANCELLATION,
         DEADLINE,
-        EXPIRED_WAIT
+        EXPIRED_WAIT,
+        /** The transaction of the start cancels it too. */
+        CANCELLED_AT_ONCE,
+        /** The next transaction cancels it, on any server. */
+        CANCELLED_NEXT,
+        /** The next transaction cancels it, and rolls back. */
+        CANCELLATION_ROLLED_BACK;
+
+        /**
+         * Returns whether the saga begins with a wait, whose signal is sent after the cancellation.
+         * Such a cancellation cannot come too late.
+         */
+        public boolean isCancelledFirst() {
+            return this == CANCELLED_AT_ONCE || hasNextTransaction();
+        }
+
+        public boolean hasNextTransaction() {
+            return this == CANCELLED_NEXT || this == CANCELLATION_ROLLED_BACK;
+        }
     }
 
     /** The place where a step leaves its trace. */
@@ -68,7 +86,10 @@ public record Saga(long id, Plot plot, Duration stopAfter, List<Part> parts) {
                         : Plot.values()[random.nextInt(Plot.values().length)];
         int size = random.nextInt(2, 6);
         int decisive = random.nextInt(size);
-        int waiting = plot == Plot.EXPIRED_WAIT ? decisive : random.nextInt(3 * size);
+        int waiting =
+                plot.isCancelledFirst()
+                        ? 0
+                        : plot == Plot.EXPIRED_WAIT ? decisive : random.nextInt(3 * size);
         Action[] calls = {
             Action.WRITE, Action.WRITE_LOCKED, Action.WRITE_DECLARED, Action.ORDER, Action.READ
         };
@@ -83,7 +104,7 @@ public record Saga(long id, Plot plot, Duration stopAfter, List<Part> parts) {
                             action,
                             action.trace != Trace.NONE && random.nextInt(3) > 0,
                             refuses,
-                            i > 0 && random.nextInt(4) == 0,
+                            i > (plot.isCancelledFirst() ? 1 : 0) && random.nextInt(4) == 0,
                             action != Action.WAIT && random.nextInt(5) == 0
                                     ? random.nextInt(1, 3)
                                     : 0));

@@ -69,6 +69,28 @@ public class SagaDesk {
                     .send(CANCELLATIONS, QueueMessage.of(saga.workflow()).delay(saga.stopAfter()));
         }
         flow.onEnd(EndTarget.queue(ENDS)).start();
+        if (saga.plot() == Saga.Plot.CANCELLED_AT_ONCE) {
+            cancelAndApprove(saga);
+        }
+    }
+
+    /** Cancels a saga, and then ends its first wait, so that a lost cancellation lets it go on. */
+    @Transactional
+    public void cancelAndApprove(Saga saga) {
+        cancel(saga.workflow());
+        approve(saga);
+    }
+
+    @Transactional
+    public void cancelAndRollBack(Saga saga) {
+        cancel(saga.workflow());
+        throw new IllegalArgumentException(saga.workflow() + " must go on");
+    }
+
+    /** Ends the first wait of a saga. */
+    @Transactional
+    public void approve(Saga saga) {
+        approve(saga.parts().get(0).entry());
     }
 
     private Step<Entry> add(Flow flow, Saga saga, Saga.Part part) {
@@ -84,7 +106,9 @@ public class SagaDesk {
                         if (saga.plot() == Saga.Plot.EXPIRED_WAIT) {
                             yield flow.await(APPROVED, saga.stopAfter());
                         }
-                        mpreg.queues().send(APPROVALS, QueueMessage.of(part.entry()));
+                        if (!saga.plot().isCancelledFirst()) {
+                            mpreg.queues().send(APPROVALS, QueueMessage.of(part.entry()));
+                        }
                         yield flow.await(APPROVED, Duration.ofDays(7));
                     }
                 };

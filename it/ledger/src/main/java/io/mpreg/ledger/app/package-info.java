@@ -1,5 +1,5 @@
 /**
- * The ledger's application, which also runs on 0.4.0 and has no idempotent method. The test kit and
+ * The ledger's application, which also runs on 0.5.0 and has no idempotent method. The test kit and
  * real servers run it. Start at {@link io.mpreg.ledger.app.Receivers}.
  */
 @NullMarked

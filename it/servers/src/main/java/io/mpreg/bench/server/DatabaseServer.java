@@ -79,12 +79,27 @@ public record DatabaseServer(Database database, Optional<Process> script, Closea
         command("start");
     }
 
+    /** Starts a standby that streams from PostgreSQL. */
+    public void startStandby() throws IOException {
+        command("standby");
+    }
+
+    /** Lets the standby get all commits so far, and no later one. */
+    public void lagStandby() throws IOException {
+        command("lag");
+    }
+
+    /** Ends PostgreSQL as a crash does, and promotes the lagging standby at the same address. */
+    public void failOver() throws IOException {
+        command("failover");
+    }
+
     private void command(String word) throws IOException {
         Process process =
                 script.orElseThrow(() -> new UsageException("only PostgreSQL can be restarted"));
         process.outputWriter().append(word).append('\n').flush();
         if (!word.equals(process.inputReader().readLine())) {
-            throw new IOException("PostgreSQL did not " + word);
+            throw new IOException("PostgreSQL has failed at '" + word + "'");
         }
     }
 

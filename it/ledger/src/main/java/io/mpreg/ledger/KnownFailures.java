@@ -1,0 +1,65 @@
+package io.mpreg.ledger;
+
+import static io.mpreg.ledger.LedgerFault.BLIND;
+import static io.mpreg.ledger.LedgerFault.CUT;
+import static io.mpreg.ledger.LedgerFault.ISOLATE;
+import static io.mpreg.ledger.LedgerFault.STANDBY;
+import static io.mpreg.ledger.LedgerFault.VANISH;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The violations that MPREG does not prevent yet. A run prints them, and passes. Delete a row when
+ * its cause is mended.
+ */
+final class KnownFailures {
+
+    private record Row(Set<LedgerFault> faults, Set<String> rules, String cause) {}
+
+    private static final List<Row> ROWS =
+            List.of(
+                    new Row(
+                            Set.of(VANISH, ISOLATE, BLIND),
+                            Set.of(
+                                    "stalled bookings",
+                                    "stalled receipts",
+                                    "saga stalled",
+                                    "paused"),
+                            "consumers wait for a silent session's locks, and a server that cannot work is given work"),
+                    new Row(
+                            Set.of(VANISH, ISOLATE, BLIND),
+                            Set.of("blocked sessions"),
+                            "the wait for a row of the inbox has no limit"),
+                    new Row(
+                            Set.of(VANISH, ISOLATE, BLIND),
+                            Set.of("called healthy"),
+                            "a wait for a lock raises no alert"),
+                    new Row(
+                            Set.of(CUT),
+                            Set.of("paused"),
+                            "some work that a cut-off server has begun moves late"),
+                    new Row(
+                            Set.of(STANDBY),
+                            Set.of(
+                                    "lost bookings",
+                                    "lost receipts",
+                                    "stray receipts",
+                                    "doubled receipts",
+                                    "saga unfinished",
+                                    "saga step missing",
+                                    "saga undo missing",
+                                    "saga undo without its step"),
+                            "MPREG does not name the commits that the database has forgotten"));
+
+    private KnownFailures() {}
+
+    /** Returns the cause of a violation, if it is a known failure of a fault. */
+    static Optional<String> causeOf(LedgerFault fault, Violation violation) {
+        return ROWS.stream()
+                .filter(row -> row.faults.contains(fault) && row.rules.contains(violation.rule()))
+                .map(Row::cause)
+                .findFirst();
+    }
+}
