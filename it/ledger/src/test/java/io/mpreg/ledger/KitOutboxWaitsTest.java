@@ -3,7 +3,10 @@ package io.mpreg.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agroal.api.AgroalDataSource;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
@@ -38,6 +41,17 @@ class KitOutboxWaitsTest {
         @Inject
         @Named("jdbc/shop")
         AgroalDataSource pool;
+
+        @Transactional
+        void click(int topics) {
+            for (int n = 0; n < topics; n++) {
+                mpreg.topics()
+                        .publish(
+                                Publication.on("clicks." + n)
+                                        .payload(n)
+                                        .guarantee(Guarantee.AT_LEAST_ONCE));
+            }
+        }
 
         /* The rows are those of a server that dies right after the commit. */
         @Transactional
@@ -81,6 +95,25 @@ class KitOutboxWaitsTest {
             await(node, "signal", Ref.signal("approved"));
             cluster.advance(TIME.plusSeconds(1));
             assertThat(state(node, "signal").isFinal()).isTrue();
+        }
+    }
+
+    @Test
+    void rowsBehindAFullQueueHoldOnlyTheWaitsThatTheyCouldEnd() {
+        try (TestCluster cluster = start(1, "0.5")) {
+            ClusterNode node = cluster.nodes().get(0);
+            node.client().queues().create(QueueSpec.builder("clicks").maxDepth(1).build());
+            node.client().queues().bind(QueueBinding.of("clicks", "clicks.#"));
+            node.client().queues().send("clicks", 0);
+            await(node, "signal", Ref.signal("approved"));
+            await(node, "other", Ref.event("approved.*"));
+            await(node, "click", Ref.event("*.119"));
+            node.bean(Desk.class).click(120);
+
+            cluster.advance(TIME.plusSeconds(20));
+            assertThat(List.of("signal", "other", "click"))
+                    .filteredOn(id -> !state(node, id).isFinal())
+                    .containsExactly("click");
         }
     }
 

@@ -19,6 +19,7 @@ import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.monitor.MonitorForms;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.OutboxBacklog;
+import io.mpreg.wire.monitor.OutboxSearch;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,8 +34,8 @@ public record RemoteMonitor(Connection connection)
     }
 
     @Override
-    public void backlog(OutboxBacklog backlog) {
-        connection.call(MonitorForms.OUTBOX_BACKLOG, backlog);
+    public Optional<OutboxSearch> backlog(OutboxBacklog backlog) {
+        return connection.call(MonitorForms.OUTBOX_BACKLOG, backlog);
     }
 
     @Override

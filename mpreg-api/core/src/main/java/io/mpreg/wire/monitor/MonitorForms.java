@@ -145,8 +145,11 @@ public final class MonitorForms {
                     Form.of(MonitorReport.class),
                     Form.of(MonitorReport.Retry.class).optional().in("retry"));
 
-    public static final Operation<OutboxBacklog, Nothing> OUTBOX_BACKLOG =
-            Operation.of("monitor.outbox", Form.of(OutboxBacklog.class), Nothing.FORM);
+    public static final Operation<OutboxBacklog, Optional<OutboxSearch>> OUTBOX_BACKLOG =
+            Operation.of(
+                    "monitor.outbox",
+                    Form.of(OutboxBacklog.class),
+                    Form.of(OutboxSearch.class).optional().in("search"));
 
     public static final Operation<Requests, List<RecentRequest>> REQUESTS =
             Operation.of(

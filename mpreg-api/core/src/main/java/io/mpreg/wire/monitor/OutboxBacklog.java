@@ -2,6 +2,7 @@ package io.mpreg.wire.monitor;
 
 import io.mpreg.api.MpregRequestException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The committed calls and publications in an application's outbox. A workflow may be waiting for
@@ -10,8 +11,14 @@ import java.util.List;
  * @param ageMs the time since the reading of the table began
  * @param rows the oldest row of each destination, oldest first. A full list may lack younger ones
  * @param last whether this instance of the application is stopping
+ * @param found the result of the search that the node's last reply asked for
  */
-public record OutboxBacklog(String application, long ageMs, List<Row> rows, boolean last) {
+public record OutboxBacklog(
+        String application,
+        long ageMs,
+        List<Row> rows,
+        boolean last,
+        Optional<OutboxSearch.Result> found) {
 
     public static final int MAX_ROWS = 100;
 
@@ -23,7 +30,8 @@ public record OutboxBacklog(String application, long ageMs, List<Row> rows, bool
 
     /** A node, as an outbox sees it. The monitor clients implement it. */
     public interface Receiver {
-        void backlog(OutboxBacklog backlog);
+        /** Takes a backlog, and returns the next search for that outbox. */
+        Optional<OutboxSearch> backlog(OutboxBacklog backlog);
     }
 
     /**
@@ -45,7 +53,15 @@ public record OutboxBacklog(String application, long ageMs, List<Row> rows, bool
         }
     }
 
-    /** Returns this backlog as it is some time later. */
+    public OutboxBacklog(String application, long ageMs, List<Row> rows, boolean last) {
+        this(application, ageMs, rows, last, Optional.empty());
+    }
+
+    public OutboxBacklog with(OutboxSearch.Result result) {
+        return new OutboxBacklog(application, ageMs, rows, last, Optional.of(result));
+    }
+
+    /** Returns this backlog as it is some time later, without a result. */
     public OutboxBacklog olderBy(long millis) {
         return new OutboxBacklog(application, Math.min(MAX_AGE_MS, ageMs + millis), rows, last);
     }

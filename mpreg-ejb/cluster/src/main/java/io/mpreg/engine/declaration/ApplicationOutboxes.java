@@ -5,17 +5,22 @@ import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.registry.spi.DefinitionKind;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.monitor.OutboxBacklog;
+import io.mpreg.wire.monitor.OutboxSearch;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,10 +58,11 @@ public final class ApplicationOutboxes {
      * The outbox of one application and user.
      *
      * @param stopped whether the application has stopped in order, without a backlog
-     * @param backlogs the latest one, and those of running instances; none if no member has any
+     * @param backlogs the latest one, and those of running instances, by the node that got each;
+     *     none if no member has any
      */
     public record Outbox(
-            String key, String application, boolean stopped, List<OutboxBacklog> backlogs) {}
+            String key, String application, boolean stopped, Map<String, OutboxBacklog> backlogs) {}
 
     private record Mark(String application, boolean stopped) {
         static Mark of(OutboxBacklog backlog) {
@@ -73,7 +79,9 @@ public final class ApplicationOutboxes {
     private record Survey(CompletableFuture<MemberAnswers<Answer>> answers, long at) {}
 
     private final Registry registry;
+    private final Optional<Cluster> cluster;
     private final Questions questions;
+    private final OutboxSearches searches;
     private final Clock clock;
     private final long startNanos;
     private final Map<String, Mark> marks = new ConcurrentHashMap<>();
@@ -86,11 +94,13 @@ public final class ApplicationOutboxes {
 
     /** Follows the registry, before the cluster starts. */
     public ApplicationOutboxes(
-            Registry registry, Optional<Cluster> cluster, String node, Clock clock) {
+            Registry registry, Optional<Cluster> cluster, String node, Clock clock, Timers timers) {
         this.registry = registry;
+        this.cluster = cluster;
         this.questions = Questions.of(cluster, node);
         this.clock = clock;
         this.startNanos = clock.nanos();
+        this.searches = new OutboxSearches(questions, timers, this::uptimeMs);
         registry.watch(KIND, this::changed);
         questions.answer(BACKLOGS, nothing -> answer());
     }
@@ -110,8 +120,8 @@ public final class ApplicationOutboxes {
         return TimeUnit.NANOSECONDS.toMillis(clock.nanos() - startNanos);
     }
 
-    /** Takes a report. */
-    public void take(Caller by, OutboxBacklog backlog) {
+    /** Takes a report, and returns the next search for its outbox. */
+    public Optional<OutboxSearch> take(Caller by, OutboxBacklog backlog) {
         String key =
                 backlog.application().length() + " " + backlog.application() + " " + by.principal();
         if (!marks.containsKey(key)
@@ -133,6 +143,21 @@ public final class ApplicationOutboxes {
         if (!mark.equals(marks.get(key))) {
             store(key, Optional.of(mark));
         }
+        backlog.found().ifPresent(result -> searches.answered(key, result));
+        return searches.next(key);
+    }
+
+    /**
+     * Asks the instance of an outbox that reports to a node, and yields false if it has no row for
+     * a wait. Never fails.
+     */
+    public CompletableFuture<Boolean> mayHaveRow(String key, String node, OutboxSearch.Wait wait) {
+        Optional<Member> member =
+                node.equals(questions.self().node())
+                        ? Optional.of(questions.self())
+                        : cluster.flatMap(own -> own.member(node));
+        return member.map(to -> searches.mayHaveRow(to, key, wait))
+                .orElseGet(() -> CompletableFuture.completedFuture(true));
     }
 
     /** Forgets an outbox until its next report. */
@@ -176,26 +201,34 @@ public final class ApplicationOutboxes {
     }
 
     private List<Outbox> joined(MemberAnswers<Answer> answers, long ageMs) {
-        Map<String, List<OutboxBacklog>> reported = new TreeMap<>();
-        answers.stream()
-                .flatMap(answer -> answer.reports.stream())
-                .sorted(Comparator.comparingLong(report -> report.backlog.ageMs()))
-                .forEachOrdered(
-                        report -> {
-                            List<OutboxBacklog> newer =
-                                    reported.computeIfAbsent(report.key, any -> new ArrayList<>());
-                            if (newer.isEmpty() || report.backlog.ageMs() < LIVE_MS) {
-                                newer.add(report.backlog.olderBy(ageMs));
-                            }
-                        });
+        Map<String, Map<String, OutboxBacklog>> reported = new HashMap<>();
+        answers.byNode()
+                .forEach(
+                        (node, answer) ->
+                                answer.reports.forEach(
+                                        report ->
+                                                reported.computeIfAbsent(
+                                                                report.key, any -> new TreeMap<>())
+                                                        .put(node, report.backlog.olderBy(ageMs))));
         Map<String, Mark> known = new TreeMap<>(marks);
-        reported.forEach((key, backlogs) -> known.putIfAbsent(key, Mark.of(backlogs.get(0))));
+        reported.forEach(
+                (key, backlogs) -> {
+                    OutboxBacklog latest =
+                            Collections.min(
+                                    backlogs.values(),
+                                    Comparator.comparingLong(OutboxBacklog::ageMs));
+                    backlogs.values()
+                            .removeIf(
+                                    one -> one.ageMs() > latest.ageMs() && one.ageMs() >= LIVE_MS);
+                    known.putIfAbsent(key, Mark.of(latest));
+                });
         List<Outbox> all = new ArrayList<>();
         known.forEach(
                 (key, mark) -> {
-                    List<OutboxBacklog> backlogs = reported.getOrDefault(key, List.of());
+                    Map<String, OutboxBacklog> backlogs = reported.getOrDefault(key, Map.of());
                     boolean runs =
-                            backlogs.stream().anyMatch(one -> !one.last() && one.ageMs() < LIVE_MS);
+                            backlogs.values().stream()
+                                    .anyMatch(one -> !one.last() && one.ageMs() < LIVE_MS);
                     all.add(new Outbox(key, mark.application, mark.stopped && !runs, backlogs));
                 });
         return all;

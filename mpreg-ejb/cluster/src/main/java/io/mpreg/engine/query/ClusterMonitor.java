@@ -30,6 +30,7 @@ import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.monitor.MonitorForms;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.OutboxBacklog;
+import io.mpreg.wire.monitor.OutboxSearch;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -212,9 +213,9 @@ final class ClusterMonitor
     }
 
     @Override
-    public void backlog(OutboxBacklog backlog) {
+    public Optional<OutboxSearch> backlog(OutboxBacklog backlog) {
         permissions.authorize(Action.REGISTER, MonitorForms.APPLICATION_REPORT.name());
-        outboxes.take(permissions.caller(), backlog);
+        return outboxes.take(permissions.caller(), backlog);
     }
 
     private void authorize(String operation) {

@@ -1,10 +1,10 @@
 package io.mpreg.engine.gate;
 
 import io.mpreg.engine.topic.NamePatterns;
-import io.mpreg.engine.topic.SegmentMatcher;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.name.NameCharacters;
+import io.mpreg.wire.name.SegmentMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.mpreg.engine.topic;
 
+import io.mpreg.wire.name.SegmentMatcher;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package io.mpreg.engine.topic;
 
+import io.mpreg.wire.name.SegmentMatcher;
 import io.mpreg.wire.name.TopicGrammar;
 import org.jspecify.annotations.Nullable;
 

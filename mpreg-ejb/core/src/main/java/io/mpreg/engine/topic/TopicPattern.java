@@ -1,6 +1,7 @@
 package io.mpreg.engine.topic;
 
 import io.mpreg.wire.name.NameCharacters;
+import io.mpreg.wire.name.SegmentMatcher;
 import io.mpreg.wire.name.TopicGrammar;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.mpreg.engine.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.topic.SegmentMatcher;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.name.SegmentMatcher;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Predicate;

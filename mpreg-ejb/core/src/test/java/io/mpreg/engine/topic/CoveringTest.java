@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mpreg.wire.name.SegmentMatcher;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

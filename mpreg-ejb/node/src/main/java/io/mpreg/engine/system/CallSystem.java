@@ -37,7 +37,8 @@ public record CallSystem(RpcEngine engine, ApplicationOutboxes outboxes) impleme
                         node.registry(),
                         node.cluster(),
                         node.info().node(),
-                        node.platform().clock());
+                        node.platform().clock(),
+                        node.platform().timers());
         RpcNeighbours neighbours =
                 new RpcNeighbours(
                         new TriggerTopics(

@@ -21,7 +21,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.engine.queue.spi.client.PublicationProgress;
-import io.mpreg.engine.topic.SegmentMatcher;
+import io.mpreg.wire.name.SegmentMatcher;
 import io.mpreg.wire.name.TopicGrammar;
 import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.EarlyDeclaration;

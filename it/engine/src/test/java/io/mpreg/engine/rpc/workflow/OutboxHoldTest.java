@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.wire.monitor.OutboxBacklog;
 import io.mpreg.wire.monitor.OutboxBacklog.Row;
+import io.mpreg.wire.monitor.OutboxSearch;
+import io.mpreg.wire.monitor.OutboxSearch.Result;
+import io.mpreg.wire.monitor.OutboxSearch.Wait;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +26,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OutboxHoldTest extends ClusterFixture {
     private static final Duration TIME = Duration.ofSeconds(10);
     private static final long OLD = 900_000;
+    private static final List<Row> FULL =
+            IntStream.range(0, OutboxBacklog.MAX_ROWS)
+                    .mapToObj(n -> new Row("CALL x" + n, OLD))
+                    .toList();
 
     OutboxHoldTest() {
         edition = "0.5";
@@ -67,18 +77,44 @@ class OutboxHoldTest extends ClusterFixture {
     }
 
     @Test
-    void aBacklogThatMayHideTheRowHoldsTheWait() {
+    void aFullListHoldsEveryWaitIfItsOutboxAnswersNoSearch() {
         start();
         await("w");
-        reportFor(
-                20,
-                IntStream.range(0, OutboxBacklog.MAX_ROWS)
-                        .mapToObj(n -> new Row("CALL x" + n, OLD))
-                        .toArray(Row[]::new));
-        reportFor(10, new Row("CALL", OLD));
+        reportFor(60, FULL.toArray(Row[]::new));
+        reportFor(30, new Row("CALL", OLD));
         assertThat(open("w")).isNotEmpty();
-        reportFor(15);
+        reportFor(65);
         assertThat(open("w")).isEmpty();
+    }
+
+    @Test
+    void ofManyWaitsAFullListHoldsOnlyThoseThatItsOutboxFinds() {
+        start();
+        report("shop", false);
+        String[] ids = IntStream.range(0, 1200).mapToObj(n -> "w" + n).toArray(String[]::new);
+        for (String id : ids) {
+            rpc("c").submitAsync(
+                            RpcRequest.inOrder(echo("paid", Ref.signal("paid").within(TIME)))
+                                    .requestId(id));
+        }
+        OutboxBacklog.Receiver node = (OutboxBacklog.Receiver) lab.application("a").monitor();
+        OutboxBacklog full = new OutboxBacklog("shop", 0, FULL, false);
+        Set<String> hidden = Set.of("CALL w7", "CALL w1199");
+
+        for (int reports = 0; reports < 7; reports++) {
+            Optional<OutboxSearch> search = node.backlog(full);
+            while (search.isPresent()) {
+                List<Wait> waits = search.get().waits();
+                List<Integer> held =
+                        IntStream.range(0, waits.size())
+                                .filter(i -> hidden.contains(waits.get(i).awaited()))
+                                .boxed()
+                                .toList();
+                search = node.backlog(full.with(new Result(search.get().id(), held)));
+            }
+            lab.pass(5_000);
+        }
+        assertThat(open(ids)).containsExactly("w7", "w1199");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.mpreg.api.monitor.MonitorReading;
 import io.mpreg.client.MonitorLoop;
 import io.mpreg.wire.monitor.MonitorReport.Retry;
 import io.mpreg.wire.monitor.OutboxBacklog;
+import io.mpreg.wire.monitor.OutboxSearch;
 import io.mpreg.wire.monitor.OutboxState;
 import io.mpreg.wire.monitor.OutboxState.Origin;
 import io.mpreg.wire.monitor.OutboxState.RefusedRow;
@@ -36,6 +37,12 @@ final class OutboxMonitor implements MonitorLoop.Source {
 
     private static final System.Logger LOG = System.getLogger(OutboxMonitor.class.getName());
     private static final String FURTHER_ORIGINS = "(other)";
+    private static final String AWAITABLE =
+            " AND (DESTINATION LIKE 'CALL%' OR DESTINATION LIKE 'PUBLISH %')";
+    static final int PAGE_ROWS = 1000;
+
+    /** The most searches after one reading, so that the next reading is not put off for long. */
+    private static final int MAX_SEARCHES = 10;
 
     private final Database database;
     private final OutboxTable table;
@@ -83,7 +90,8 @@ final class OutboxMonitor implements MonitorLoop.Source {
     }
 
     /**
-     * Tells the node the backlog. The last report waits for an earlier one, and none follows it.
+     * Tells the node the backlog, and answers its searches. The last report waits for an earlier
+     * one, and none follows it.
      */
     @Override
     public void reported(boolean last) {
@@ -93,7 +101,7 @@ final class OutboxMonitor implements MonitorLoop.Source {
                 ended = last;
                 if (node.get().map(MpregClient::monitor).orElse(null)
                         instanceof OutboxBacklog.Receiver to) {
-                    to.backlog(database.local(connection -> backlog(connection, last)));
+                    report(to, last);
                 }
             }
         } catch (MpregException e) {
@@ -110,13 +118,62 @@ final class OutboxMonitor implements MonitorLoop.Source {
         }
     }
 
+    private void report(OutboxBacklog.Receiver to, boolean last) {
+        OutboxBacklog backlog = database.local(connection -> backlog(connection, last));
+        long read = table.clock().millis();
+        Optional<OutboxSearch> asked = to.backlog(backlog);
+        for (int round = 0; round < MAX_SEARCHES && asked.isPresent() && !last; round++) {
+            OutboxSearch.Result result = search(asked.get());
+            asked =
+                    to.backlog(
+                            backlog.olderBy(Math.max(0, table.clock().millis() - read))
+                                    .with(result));
+        }
+    }
+
+    /** Reads the destinations of all waiting rows, a page at a time. */
+    OutboxSearch.Result search(OutboxSearch search) {
+        long begun = table.clock().millis();
+        AwaitedRows awaited = new AwaitedRows(search);
+        long last = Long.MIN_VALUE;
+        while (last < Long.MAX_VALUE) {
+            long after = last;
+            last = database.local(connection -> searchPage(connection, awaited, begun, after));
+        }
+        return awaited.result();
+    }
+
+    /** Returns the last sequence number that it has examined; the largest number at the end. */
+    private long searchPage(Connection connection, AwaitedRows awaited, long begun, long after)
+            throws SQLException {
+        long last = after;
+        int rows = 0;
+        List<Object> values = new ArrayList<>();
+        String sql =
+                "SELECT SEQ, ID, DESTINATION" + own(false, values) + AWAITABLE + " AND SEQ > ?";
+        values.add(after);
+        try (PreparedStatement query = first(connection, sql, values, PAGE_ROWS)) {
+            query.setFetchSize(PAGE_ROWS);
+            try (ResultSet result = query.executeQuery()) {
+                while (result.next()) {
+                    last = result.getLong(1);
+                    long age = age(result.getString(2), begun);
+                    awaited.add(result.getString(3), age);
+                    rows++;
+                }
+            }
+        }
+        return rows < PAGE_ROWS ? Long.MAX_VALUE : last;
+    }
+
     OutboxBacklog backlog(Connection connection, boolean last) throws SQLException {
         long begun = table.clock().millis();
         List<Object> values = new ArrayList<>();
         String sql =
                 "SELECT DESTINATION, MIN(ID)"
                         + own(false, values)
-                        + " AND (DESTINATION LIKE 'CALL%' OR DESTINATION LIKE 'PUBLISH %') GROUP BY DESTINATION ORDER BY 2";
+                        + AWAITABLE
+                        + " GROUP BY DESTINATION ORDER BY 2";
         List<OutboxBacklog.Row> rows = new ArrayList<>();
         try (PreparedStatement query = connection.prepareStatement(sql)) {
             query.setMaxRows(OutboxBacklog.MAX_ROWS);
@@ -204,7 +261,7 @@ final class OutboxMonitor implements MonitorLoop.Source {
         }
     }
 
-    /* The id has the time of the send. CREATED moves on while a row waits for its queue. */
+    /* Only the id has the time of the send. */
     private static long age(String id, long now) {
         return Ulid.isValid(id) ? Math.max(0, now - Ulid.parse(id).millis()) : 0;
     }

@@ -6,9 +6,12 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.wire.monitor.MonitorReport.Retry;
 import io.mpreg.wire.monitor.OutboxBacklog.Row;
+import io.mpreg.wire.monitor.OutboxSearch;
+import io.mpreg.wire.monitor.OutboxSearch.Wait;
 import io.mpreg.wire.monitor.OutboxState;
 import io.mpreg.wire.monitor.OutboxState.Origin;
 import java.sql.Statement;
@@ -87,6 +90,34 @@ class OutboxMonitorTest extends OutboxFixture {
                         new Row("PUBLISH paid", 3_000),
                         new Row("PUBLISH billed", 2_000),
                         new Row("CALL w", 0));
+    }
+
+    @Test
+    void aSearchFindsTheRowsOfAnyServerThatWereSentInTime() {
+        writeAtOnce(
+                table,
+                IntStream.range(0, OutboxMonitor.PAGE_ROWS)
+                        .mapToObj(n -> publication("clicks." + n)));
+        write(
+                table("shop", "dead"),
+                operationsNow().call(WorkflowFunctions.carrier("w", "paid", 1)));
+        write(table("other", "there"), publication("billed"));
+        now.addAndGet(1_000);
+        write(table, publication("paid"));
+        List<Wait> waits =
+                List.of(
+                        Wait.forSignal("w", 1_000),
+                        Wait.forSignal("w", 1_001),
+                        Wait.forSignal("w2", 0),
+                        Wait.forEvent("*.999", 1_000),
+                        Wait.forEvent("billed", 0),
+                        Wait.forEvent("paid", 1));
+
+        assertThat(monitor.search(new OutboxSearch("id", waits)).held()).containsExactly(0, 3);
+    }
+
+    private DeferredOperation publication(String topic) {
+        return operationsNow().publish(Publication.on(topic).payload(1));
     }
 
     private DeferredOperations operationsNow() {

@@ -1,7 +1,7 @@
 package io.mpreg.engine.cache.spi;
 
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.engine.topic.SegmentMatcher;
+import io.mpreg.wire.name.SegmentMatcher;
 
 /**
  * A pattern over dot-separated keys: {@code *} matches one segment and {@code #} any number. Unlike

@@ -157,6 +157,7 @@ public enum FrameType {
     WORKFLOW_ARCHIVED_IDS(199),
     STEP_VALUE(198),
     OUTBOX_BACKLOGS(197),
+    OUTBOX_SEARCH(196),
 
     // Locks and counters.
     LOCK_ACQUIRE(150),

@@ -1,8 +1,8 @@
 package io.mpreg.engine.topic.table;
 
 import io.mpreg.engine.topic.SegmentKeys;
-import io.mpreg.engine.topic.SegmentMatcher;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.name.SegmentMatcher;
 import io.mpreg.wire.name.TopicGrammar;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

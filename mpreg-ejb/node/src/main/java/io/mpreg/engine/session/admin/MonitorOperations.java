@@ -10,7 +10,6 @@ import io.mpreg.api.monitor.RecentRequest;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.OperationRows;
-import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.monitor.MonitorForms;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.OutboxBacklog;
@@ -50,10 +49,7 @@ public final class MonitorOperations {
                 MonitorForms.OUTBOX_BACKLOG,
                 Action.REGISTER,
                 WORKER,
-                (monitor, backlog) -> {
-                    ((OutboxBacklog.Receiver) monitor).backlog(backlog);
-                    return Nothing.VALUE;
-                });
+                (monitor, backlog) -> ((OutboxBacklog.Receiver) monitor).backlog(backlog));
         all.breaker(ALWAYS)
                 .add(MonitorForms.REQUESTS, MONITOR, WORKER, MonitorOperations::requests);
     }

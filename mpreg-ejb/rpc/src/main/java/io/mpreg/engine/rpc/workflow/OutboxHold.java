@@ -1,13 +1,17 @@
 package io.mpreg.engine.rpc.workflow;
 
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.declaration.ApplicationOutboxes;
 import io.mpreg.engine.declaration.ApplicationOutboxes.Outbox;
 import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.wire.monitor.OutboxBacklog;
+import io.mpreg.wire.monitor.OutboxSearch;
+import io.mpreg.wire.monitor.OutboxSearch.Wait;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -20,7 +24,6 @@ import java.util.function.LongSupplier;
  */
 final class OutboxHold {
     private static final Logger LOG = System.getLogger(OutboxHold.class.getName());
-    private static final String PUBLISH = "PUBLISH ";
 
     /** The time that a report may have been under way, which makes its rows seem younger. */
     private static final long TRANSIT_MS = 1_000;
@@ -74,21 +77,31 @@ final class OutboxHold {
     /** Yields the reason for the hold; empty if there is none, or if it has reached its limit. */
     CompletableFuture<Optional<String>> obstacle() {
         since = Math.min(since, outboxes.uptimeMs());
-        return outboxes.all()
-                .thenApply(all -> all.stream().flatMap(one -> obstacle(one).stream()).findFirst());
+        return outboxes.all().thenCompose(all -> first(all.stream().map(this::obstacle).toList()));
     }
 
-    private Optional<String> obstacle(Outbox outbox) {
+    private static CompletableFuture<Optional<String>> first(
+            List<CompletableFuture<Optional<String>>> reasons) {
+        return Futures.allOf(reasons)
+                .thenApply(
+                        done -> reasons.stream().flatMap(one -> one.join().stream()).findFirst());
+    }
+
+    private CompletableFuture<Optional<String>> obstacle(Outbox outbox) {
         long overdue = overdueMs.getAsLong();
-        long held = outboxes.uptimeMs() - since;
         boolean missedEnd = overdue > outboxes.uptimeMs();
-        boolean unread = outbox.backlogs().stream().allMatch(one -> one.ageMs() > overdue);
-        boolean hasRow = outbox.backlogs().stream().anyMatch(one -> hasRow(one, overdue));
-        if (outbox.stopped()
-                ? !(unread && missedEnd)
-                : !hasRow && !(unread && (strict || missedEnd))) {
-            return Optional.empty();
-        }
+        boolean unread = outbox.backlogs().values().stream().allMatch(one -> one.ageMs() > overdue);
+        boolean awaitsReport = unread && (missedEnd || (strict && !outbox.stopped()));
+        CompletableFuture<Boolean> holds =
+                awaitsReport || outbox.stopped()
+                        ? CompletableFuture.completedFuture(awaitsReport)
+                        : hasRow(outbox, overdue - TRANSIT_MS);
+        return holds.thenApply(held -> held ? reason(outbox, unread) : Optional.empty());
+    }
+
+    /** Returns the reason for a hold; empty if the hold has reached its limit. */
+    private Optional<String> reason(Outbox outbox, boolean unread) {
+        long held = outboxes.uptimeMs() - since;
         String reason =
                 "the outbox of application '"
                         + LogText.of(outbox.application())
@@ -113,24 +126,30 @@ final class OutboxHold {
         return Optional.empty();
     }
 
-    private boolean hasRow(OutboxBacklog backlog, long overdue) {
-        List<OutboxBacklog.Row> inTime =
-                backlog.rows().stream()
-                        .filter(row -> backlog.ageMs() + row.ageMs() + TRANSIT_MS >= overdue)
-                        .toList();
-        return inTime.size() == OutboxBacklog.MAX_ROWS
-                || inTime.stream().anyMatch(row -> mayEndWait(row.destination()));
-    }
-
-    /* The calls of 0.4.0 do not name their workflow. */
-    private boolean mayEndWait(String destination) {
-        boolean partial =
-                destination.length() == OutboxBacklog.MAX_NAME || destination.equals("CALL");
-        if (wait.isSignal()) {
-            String own = "CALL " + workflow;
-            return partial ? own.startsWith(destination) : own.equals(destination);
+    /* A list that is full of rows which were sent in time may lack the row, so its outbox is asked. */
+    private CompletableFuture<Boolean> hasRow(Outbox outbox, long leastAgeMs) {
+        Wait overdue =
+                wait.isSignal()
+                        ? Wait.forSignal(workflow, leastAgeMs)
+                        : Wait.forEvent(wait.pattern().value(), leastAgeMs);
+        CompletableFuture<Boolean> found = CompletableFuture.completedFuture(false);
+        for (Map.Entry<String, OutboxBacklog> report : outbox.backlogs().entrySet()) {
+            OutboxBacklog backlog = report.getValue();
+            List<String> inTime =
+                    backlog.rows().stream()
+                            .filter(row -> backlog.ageMs() + row.ageMs() >= leastAgeMs)
+                            .map(OutboxBacklog.Row::destination)
+                            .toList();
+            if (inTime.stream().anyMatch(row -> OutboxSearch.matches(overdue.awaited(), row))) {
+                return CompletableFuture.completedFuture(true);
+            }
+            if (inTime.size() == OutboxBacklog.MAX_ROWS) {
+                found =
+                        found.thenCombine(
+                                outboxes.mayHaveRow(outbox.key(), report.getKey(), overdue),
+                                Boolean::logicalOr);
+            }
         }
-        return destination.startsWith(PUBLISH)
-                && (partial || wait.pattern().matchesName(destination.substring(PUBLISH.length())));
+        return found;
     }
 }

@@ -1,4 +1,4 @@
-package io.mpreg.engine.topic;
+package io.mpreg.wire.name;
 
 /** Matches one pattern against one topic or key, segment by segment, without allocating. */
 public final class SegmentMatcher {

@@ -1,0 +1,161 @@
+package io.mpreg.engine.declaration;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.Questions;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.monitor.OutboxSearch;
+import io.mpreg.wire.monitor.OutboxSearch.Result;
+import io.mpreg.wire.monitor.OutboxSearch.Wait;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * The searches of outboxes for the rows of overdue waits. The node of the waits gathers them, and
+ * asks the member to which the outbox reports. That member hands the search over in its reply to a
+ * report, and the next report has the result. A search without a result counts as a find.
+ *
+ * <p><b>Threads.</b> Thread-safe; no method blocks.
+ */
+final class OutboxSearches {
+
+    /** The time for which waits are gathered, because each search reads the whole table. */
+    private static final Duration GATHERING = Duration.ofMillis(500);
+
+    /** The time for an outbox's result, which covers two of its reports. */
+    private static final Duration PATIENCE = Duration.ofSeconds(12);
+
+    /** The most searches that wait for the outboxes of this member. */
+    private static final int MAX_OPEN = 64;
+
+    private static final MemberQuestion<Request, Result> SEARCH =
+            MemberQuestion.of(FrameType.OUTBOX_SEARCH, Request.class, Result.class)
+                    .within(PATIENCE.plus(MemberQuestion.DEFAULT_TIMEOUT));
+
+    private record Request(String key, List<Wait> waits) {}
+
+    private record Target(Member member, String key) {}
+
+    private record Gathered(Wait overdue, long at, CompletableFuture<Boolean> held) {}
+
+    private record Open(Request request, long at, CompletableFuture<Result> result) {}
+
+    private final Questions questions;
+    private final Timers timers;
+    private final LongSupplier uptimeMs;
+
+    // Guarded by this.
+
+    /** The waits that have yet to be sent. Each overdue wait asks once at a time. */
+    private final Map<Target, List<Gathered>> gathered = new HashMap<>();
+
+    /** The searches for the outboxes that report to this member, by id and oldest first. */
+    private final Map<String, Open> open = new LinkedHashMap<>();
+
+    OutboxSearches(Questions questions, Timers timers, LongSupplier uptimeMs) {
+        this.questions = questions;
+        this.timers = timers;
+        this.uptimeMs = uptimeMs;
+        questions.answerLater(SEARCH, questions.workers(), (from, request) -> keep(request));
+    }
+
+    /** Yields false if the outbox that reports to a member has no row for a wait. Never fails. */
+    synchronized CompletableFuture<Boolean> mayHaveRow(Member member, String key, Wait wait) {
+        Target target = new Target(member, key);
+        if (!gathered.containsKey(target)) {
+            timers.schedule(GATHERING, () -> send(target));
+        }
+        Gathered one = new Gathered(wait, uptimeMs.getAsLong(), new CompletableFuture<>());
+        gathered.computeIfAbsent(target, any -> new ArrayList<>()).add(one);
+        return one.held;
+    }
+
+    private void send(Target target) {
+        List<Gathered> all;
+        synchronized (this) {
+            all = gathered.getOrDefault(target, List.of());
+            gathered.remove(target);
+        }
+        for (int from = 0; from < all.size(); from += OutboxSearch.MAX_WAITS) {
+            ask(target, all.subList(from, Math.min(all.size(), from + OutboxSearch.MAX_WAITS)));
+        }
+    }
+
+    private void ask(Target target, List<Gathered> some) {
+        List<Wait> waits = some.stream().map(one -> since(one.at, one.overdue)).toList();
+        var unused =
+                questions
+                        .ask(target.member, SEARCH, new Request(target.key, waits))
+                        .thenApply(result -> Set.copyOf(result.held()))
+                        .whenCompleteAsync(
+                                (held, failure) -> {
+                                    for (int i = 0; i < some.size(); i++) {
+                                        some.get(i).held.complete(held == null || held.contains(i));
+                                    }
+                                },
+                                questions.workers());
+    }
+
+    private Wait since(long at, Wait wait) {
+        return new Wait(wait.awaited(), wait.ageMs() + uptimeMs.getAsLong() - at);
+    }
+
+    private synchronized CompletableFuture<Result> keep(Request request) {
+        if (open.size() >= MAX_OPEN) {
+            return CompletableFuture.failedFuture(unanswered());
+        }
+        String id = UUID.randomUUID().toString();
+        Open search = new Open(request, uptimeMs.getAsLong(), new CompletableFuture<>());
+        open.put(id, search);
+        timers.schedule(
+                PATIENCE,
+                () -> {
+                    if (remove(request.key, id).isPresent()) {
+                        search.result.completeExceptionally(unanswered());
+                    }
+                });
+        return search.result;
+    }
+
+    private static MpregException unanswered() {
+        return MpregException.of(ErrorCode.UNAVAILABLE, "the outbox has not answered a search");
+    }
+
+    private synchronized Optional<Open> remove(String key, String id) {
+        Optional<Open> own =
+                Optional.ofNullable(open.get(id)).filter(search -> search.request.key.equals(key));
+        own.ifPresent(search -> open.remove(id));
+        return own;
+    }
+
+    /** Takes an outbox's result. One that comes too late is dropped. */
+    void answered(String key, Result result) {
+        remove(key, result.id()).ifPresent(search -> search.result.complete(result));
+    }
+
+    /** Returns the oldest search that waits for an outbox. */
+    synchronized Optional<OutboxSearch> next(String key) {
+        return open.entrySet().stream()
+                .filter(entry -> entry.getValue().request.key.equals(key))
+                .findFirst()
+                .map(
+                        entry ->
+                                new OutboxSearch(
+                                        entry.getKey(),
+                                        entry.getValue().request.waits.stream()
+                                                .map(wait -> since(entry.getValue().at, wait))
+                                                .toList()));
+    }
+}
