@@ -100,6 +100,21 @@ class ReleaseLevelTest {
         assertLevel("0.6", "a", "b");
     }
 
+    /* Without the record, a real node of 0.5.0 would stay at the level 0.4. */
+    @Test
+    void aNewClusterWithANodeOfThePreviousReleaseStoresThatLevel() {
+        lab.network().installRelease(V0_5, "c");
+        lab.form("a", "b", "c").pass(2_000);
+
+        assertThat(
+                        lab.node("c")
+                                .registry()
+                                .orElseThrow()
+                                .find(LevelRecord.KIND, "")
+                                .map(LevelRecord::read))
+                .contains(V0_5);
+    }
+
     @Test
     void aNodeMayGoBackBeforeTheRaise() {
         form(V0_5, "a", "b", "c");
