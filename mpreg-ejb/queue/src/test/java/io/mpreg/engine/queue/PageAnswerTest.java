@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Pages between nodes of this release and of 0.4.0. */
+/** Pages between nodes. */
 class PageAnswerTest {
 
     private static final StreamPage PAGE =

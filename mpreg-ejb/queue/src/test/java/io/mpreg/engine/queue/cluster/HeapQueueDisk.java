@@ -50,7 +50,7 @@ public final class HeapQueueDisk {
     /** The number of further messages that the disk takes. */
     int refusesAfter = Integer.MAX_VALUE;
 
-    /** Returns whether the disk has a kind of mark that 0.4.0 cannot read. */
+    /** Returns whether the disk has a receipt. */
     boolean hasReceipts() {
         return marks.stream().anyMatch(StoredMark::isReceipt);
     }
