@@ -82,6 +82,7 @@ public final class Receiver {
     private long failedAt;
     private long nextWarning = Long.MIN_VALUE;
     private boolean warned;
+    private boolean answered;
     private Duration maxRunTime = DEFAULT_MAX_RUN_TIME;
     private long returnsAtLastReport;
     private boolean busyAtLastReport;
@@ -129,12 +130,25 @@ public final class Receiver {
         if (registration == State.RUNNING) {
             restartClock();
         }
+        answered |= state != State.WAITING;
         registration = state;
         registrationProblem = reason;
     }
 
+    /**
+     * Returns whether it has ever been registered, or has ended.
+     *
+     * @since 0.6
+     */
+    public synchronized boolean wasAnswered() {
+        return answered;
+    }
+
     /** Takes it off the list, because its application has closed it. */
     public void remove() {
+        synchronized (this) {
+            answered = true;
+        }
         removal.accept(this);
     }
 

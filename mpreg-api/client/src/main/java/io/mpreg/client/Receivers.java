@@ -3,7 +3,11 @@ package io.mpreg.client;
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.Registration;
 import io.mpreg.api.monitor.MonitorReading;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueClient;
 import io.mpreg.wire.monitor.ApplicationSetup;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.ReceiverReport;
@@ -42,6 +46,32 @@ public final class Receivers implements AutoCloseable {
                     .reversed()
                     .thenComparing(ReceiverReport::name);
 
+    /**
+     * The taker of what the incoming channels read, which the application's own messages must not
+     * overtake.
+     *
+     * @since 0.6
+     */
+    public interface Channels {
+        default void readsQueue(
+                Receiver channel,
+                ConsumerSpec consumer,
+                Optional<QueueBinding> binding,
+                Opener opener) {}
+
+        default void readsTopics(Receiver channel, List<String> patterns) {}
+    }
+
+    /**
+     * The way in which a receiver opens a consumer, after it has made its queue.
+     *
+     * @since 0.6
+     */
+    public interface Opener {
+        Registration open(QueueClient queues, ConsumerSpec consumer);
+    }
+
+    private final Channels channels;
     private final Set<Receiver> all = ConcurrentHashMap.newKeySet();
 
     private final Set<String> durable = ConcurrentHashMap.newKeySet();
@@ -54,7 +84,27 @@ public final class Receivers implements AutoCloseable {
     private boolean reporting;
 
     /** Creates an empty list, which reports nothing yet. */
-    public Receivers() {}
+    public Receivers() {
+        this(new Channels() {});
+    }
+
+    /**
+     * Creates the list of an application.
+     *
+     * @since 0.6
+     */
+    public Receivers(Channels channels) {
+        this.channels = channels;
+    }
+
+    /**
+     * Returns the taker of what the incoming channels read.
+     *
+     * @since 0.6
+     */
+    public Channels channels() {
+        return channels;
+    }
 
     /**
      * Adds a receiver that waits for its registration.

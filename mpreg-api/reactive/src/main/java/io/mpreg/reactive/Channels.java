@@ -93,6 +93,18 @@ final class Channels {
             Receiver receiver =
                     receivers.add(
                             Receiver.Kind.INCOMING_CHANNEL, methods.describeIncoming(channel));
+            if (settings.origin() instanceof IncomingSettings.FromQueue from) {
+                receivers
+                        .channels()
+                        .readsQueue(
+                                receiver,
+                                from.consumer(),
+                                from.binding(),
+                                (queues, group) ->
+                                        QueueSource.openOrCreate(queues, group, from.binding()));
+            } else if (settings.origin() instanceof IncomingSettings.FromTopics from) {
+                receivers.channels().readsTopics(receiver, from.subscription().patterns());
+            }
             ChannelSubscription subscription =
                     new ChannelSubscription(this, settings, receiver, methods.consumer(channel));
             incoming.add(subscription);

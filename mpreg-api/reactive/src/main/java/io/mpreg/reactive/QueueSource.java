@@ -6,8 +6,10 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.ExceptionText;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
@@ -22,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -152,7 +155,8 @@ final class QueueSource implements MessageSource {
     }
 
     private PullConsumer<Value> attach() {
-        PullConsumer<Value> made = openOrCreate(channels.client().queues());
+        PullConsumer<Value> made =
+                openOrCreate(channels.client().queues(), origin.consumer(), origin.binding());
         consumer = made;
         receiver.registered();
         starting = false;
@@ -162,22 +166,24 @@ final class QueueSource implements MessageSource {
         return made;
     }
 
-    private PullConsumer<Value> openOrCreate(QueueClient queues) {
+    static PullConsumer<Value> openOrCreate(
+            QueueClient queues, ConsumerSpec consumer, Optional<QueueBinding> binding) {
         try {
-            return open(queues);
+            return open(queues, consumer, binding);
         } catch (MpregException e) {
             // A node that is not current cannot tell that a queue is missing.
             if (e.code() != ErrorCode.NOT_FOUND && e.code() != ErrorCode.UNAVAILABLE) {
                 throw e;
             }
-            queues.create(QueueSpec.named(origin.consumer().queue()));
-            return open(queues);
+            queues.create(QueueSpec.named(consumer.queue()));
+            return open(queues, consumer, binding);
         }
     }
 
-    private PullConsumer<Value> open(QueueClient queues) {
-        origin.binding().ifPresent(queues::bind);
-        return queues.openPull(origin.consumer(), Value.class);
+    private static PullConsumer<Value> open(
+            QueueClient queues, ConsumerSpec consumer, Optional<QueueBinding> binding) {
+        binding.ifPresent(queues::bind);
+        return queues.openPull(consumer, Value.class);
     }
 
     private synchronized int room() {

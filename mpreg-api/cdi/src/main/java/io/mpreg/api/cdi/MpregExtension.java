@@ -389,7 +389,7 @@ public class MpregExtension implements Extension {
             methods.configure(keys)
                     .forEach(
                             text -> validation.addDeploymentProblem(new DeploymentException(text)));
-            methods.declareBindings(node);
+            methods.declare(node.prerequisites());
             // No error, because a key of the server may be meant for another application.
             rewriter.unknownKeys().forEach(MpregExtension::warn);
             locked.warnings().forEach(MpregExtension::warn);

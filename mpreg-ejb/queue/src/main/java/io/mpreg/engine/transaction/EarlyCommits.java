@@ -157,11 +157,12 @@ final class EarlyCommits {
 
     void add(PreparedTransaction committed) {
         Entry entry = Entry.of(committed);
+        boolean joined = hasJoined();
         synchronized (this) {
             if (waiting.putIfAbsent(committed, entry) == null) {
                 entry.targets.forEach(target -> targets.merge(target, 1, Integer::sum));
             }
-            if (!announced) {
+            if (!announced && !joined) {
                 announced = true;
                 LOG.log(
                         Logger.Level.INFO,

@@ -163,6 +163,13 @@ public abstract class TransactionContract extends NodeFixture {
     }
 
     @Test
+    void whatAStartupBeanSendsReachesEveryDeclaredGroup() {
+        for (String group : List.of("billing", "archive")) {
+            awaitSent("startup-" + group, 1);
+        }
+    }
+
+    @Test
     void theMessagesOfATransactionKeepTheirOrder() {
         PROBE.run("ejb", id, "send-ten").assertSucceeded();
         awaitSent(id, 10);

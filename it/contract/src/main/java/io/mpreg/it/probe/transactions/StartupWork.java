@@ -22,6 +22,7 @@ public class StartupWork {
         // The deployments with other names are misconfigured or cut off on purpose.
         if (application.equals("probe")) {
             mpreg.queues().send("startup", 1);
+            mpreg.queues().send("startup-groups", 1);
         }
     }
 }

@@ -142,7 +142,7 @@ final class InjectedQueues implements QueueClient {
         return joining.joins(message.transactions())
                 ? joining.defer(operations -> operations.send(queue, message)).receipt()
                 : node.early()
-                        .run(
+                        .send(
                                 queue,
                                 () -> queues().send(queue, message),
                                 () -> sendEarly(queue, message));
@@ -165,32 +165,35 @@ final class InjectedQueues implements QueueClient {
     }
 
     /** Returns the queues once they have the application's declared bindings. */
-    private QueueClient bound() {
+    private QueueClient bound(String topic) {
         node.startup().sends(StartupHold.TOPICS);
-        node.prerequisites().meet();
+        node.prerequisites().meetForTopic(topic);
         return queues();
     }
 
     @Override
     public RoutedReceipt sendVia(String topic, @Nullable Object payload) {
         return sendVia(
+                topic,
                 Optional.empty(),
                 operations ->
                         operations
                                 .sendVia(topic, QueueMessage.of(payload), SendStrategy.FANOUT_ALL)
                                 .byDefaultStrategy(),
-                () -> bound().sendVia(topic, payload));
+                () -> queues().sendVia(topic, payload));
     }
 
     @Override
     public RoutedReceipt sendVia(String topic, QueueMessage message, SendStrategy strategy) {
         return sendVia(
+                topic,
                 message.transactions(),
                 operations -> operations.sendVia(topic, message, strategy),
-                () -> bound().sendVia(topic, message, strategy));
+                () -> queues().sendVia(topic, message, strategy));
     }
 
     private RoutedReceipt sendVia(
+            String topic,
             Optional<TransactionMode> mode,
             Function<DeferredOperations, DeferredOperation.SendVia> later,
             Supplier<RoutedReceipt> now) {
@@ -199,6 +202,7 @@ final class InjectedQueues implements QueueClient {
                 ? joining.defer(later).receipt()
                 : node.early()
                         .route(
+                                topic,
                                 now,
                                 () -> joining.early(later).map(DeferredOperation.SendVia::receipt));
     }
@@ -211,7 +215,7 @@ final class InjectedQueues implements QueueClient {
                 : joining.async(
                         EarlyDeclarer.TOPICS,
                         () -> sendVia(topic, message, strategy),
-                        () -> bound().sendViaAsync(topic, message, strategy));
+                        () -> bound(topic).sendViaAsync(topic, message, strategy));
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class InjectedTopics implements TopicClient {
     private TopicClient topics(Publication publication) {
         node.startup().sends(StartupHold.TOPICS);
         if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
-            node.prerequisites().meet();
+            node.prerequisites().meetForTopic(publication.topic());
         }
         return topics();
     }
@@ -59,7 +59,8 @@ public final class InjectedTopics implements TopicClient {
         }
         return node.early()
                 .route(
-                        () -> topics(publication).publish(publication),
+                        publication.topic(),
+                        () -> topics().publish(publication),
                         () ->
                                 joining.early(operations -> operations.publish(publication))
                                         .map(DeferredOperation.Publish::receipt));

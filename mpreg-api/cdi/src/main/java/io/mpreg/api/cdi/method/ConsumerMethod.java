@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.method;
 
+import io.mpreg.api.Payload;
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.BeanMethod;
 import io.mpreg.api.cdi.bean.CallsInFlight;
@@ -9,6 +10,8 @@ import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.lock.BusyLocks;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.node.Prerequisite;
+import io.mpreg.api.cdi.node.Prerequisites;
 import io.mpreg.api.cdi.receiver.FailedDeliveries;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
@@ -240,6 +243,23 @@ record ConsumerMethod(
     @Override
     public Optional<ConsumerTransaction> around() {
         return Optional.of(transaction);
+    }
+
+    @Override
+    public Prerequisite addTo(Prerequisites all) {
+        if (role() == MethodRole.SCHEDULE) {
+            // Only the node sends to its queue, so no message waits for this.
+            return all.addReceiver(
+                    DefinitionErrors.name(signature.method()), Optional.empty(), List.of());
+        }
+        return all.addGroup(
+                declared.creation(annotation.queue()),
+                declared.consumer(annotation),
+                (queues, group) -> {
+                    declared.apply(group.queue(), queues);
+                    return declared.creatingIfMissing(
+                            group.queue(), queues, () -> queues.openPull(group, Payload.class));
+                });
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.method;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.node.Prerequisites;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.QueueBinding;
@@ -12,6 +13,7 @@ import io.mpreg.wire.queue.BindingDeclarations;
 import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -116,9 +118,15 @@ final class DeclaredBindings {
                                                                         + pattern)));
     }
 
-    /** Creates a registration for each binding. */
-    List<TrackedRegistration<Registration>> tracked() {
-        return declared.all().stream().map(this::tracked).toList();
+    /** Adds the bindings to the prerequisites, and returns their registrations. */
+    List<TrackedRegistration<?>> addTo(Prerequisites prerequisites) {
+        List<TrackedRegistration<?>> all = new ArrayList<>();
+        for (QueueBinding binding : declared.all()) {
+            TrackedRegistration<?> tracked = tracked(binding);
+            prerequisites.addBinding(queues.creation(binding.queue()), binding, tracked);
+            all.add(tracked);
+        }
+        return all;
     }
 
     private TrackedRegistration<Registration> tracked(QueueBinding binding) {

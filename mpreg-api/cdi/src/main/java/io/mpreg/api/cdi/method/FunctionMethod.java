@@ -9,6 +9,8 @@ import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.lock.LockedCalls;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.node.Prerequisite;
+import io.mpreg.api.cdi.node.Prerequisites;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
@@ -124,6 +126,14 @@ record FunctionMethod(
                         "only results of topic-triggered calls are published; give topics as well");
             }
         }
+    }
+
+    @Override
+    public Prerequisite addTo(Prerequisites all) {
+        return all.addReceiver(
+                DefinitionErrors.name(signature.method()),
+                Optional.of(annotation.value()),
+                List.of(annotation.topics()));
     }
 
     @Override

@@ -4,6 +4,8 @@ import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.node.Prerequisite;
+import io.mpreg.api.cdi.node.Prerequisites;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
@@ -32,6 +34,9 @@ interface ServedMethod {
      * has one.
      */
     Optional<String> durableReceiver();
+
+    /** Adds what must exist of it before the application's own messages leave. */
+    Prerequisite addTo(Prerequisites all);
 
     /** A method that has a registration to itself, unlike a consumer. */
     interface Registered extends ServedMethod {

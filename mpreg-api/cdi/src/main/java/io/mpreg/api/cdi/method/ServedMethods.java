@@ -7,6 +7,8 @@ import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.lock.LeaderMethods;
 import io.mpreg.api.cdi.lock.LockedCalls;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.node.Prerequisite;
+import io.mpreg.api.cdi.node.Prerequisites;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.payload.Cases;
 import io.mpreg.api.cdi.security.MethodGuard;
@@ -14,19 +16,19 @@ import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
 import io.mpreg.api.codec.mapping.MappingRules;
 import io.mpreg.api.edition.EditionOption;
-import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.spi.StartupHold;
 import io.mpreg.api.topic.OnTopic;
 import io.mpreg.client.Receiver;
 import io.mpreg.wire.name.TopicGrammar;
-import io.mpreg.wire.transaction.EarlyDeclaration;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.ObserverMethod;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -56,6 +58,7 @@ public final class ServedMethods {
     private final LeaderMethods leaders = new LeaderMethods();
     private final RunningMethods untilStop = new RunningMethods();
     private final List<TrackedRegistration<?>> bound = new ArrayList<>();
+    private final IdentityHashMap<Object, Prerequisite> prerequisites = new IdentityHashMap<>();
 
     public ServedMethods(
             ApplicationTransactions transactions, ObservedCalls observed, LockedCalls locked) {
@@ -121,17 +124,22 @@ public final class ServedMethods {
         return errors.texts();
     }
 
-    /**
-     * Makes the declared bindings come before any message, also one of an early start-up method.
-     */
-    public void declareBindings(NodeTracker node) {
-        bound.addAll(bindings.tracked());
-        node.prerequisites().add(bound);
-        Stream.concat(queues.names().stream(), bindings.all().stream().map(QueueBinding::queue))
-                .distinct()
-                .flatMap(queue -> queues.creation(queue).stream())
-                .forEach(queue -> node.early().expect(EarlyDeclaration.of(queue)));
-        bindings.all().forEach(binding -> node.early().expect(EarlyDeclaration.of(binding)));
+    /** Makes the declarations come before any message, also one of an early start-up method. */
+    public void declare(Prerequisites all) {
+        found.forEach(served -> prerequisites.put(served, served.addTo(all)));
+        observers.forEach(
+                observer ->
+                        prerequisites.put(
+                                observer,
+                                all.addReceiver(
+                                        observer.name(),
+                                        Optional.empty(),
+                                        List.of(observer.annotation().value()))));
+        bound.addAll(bindings.addTo(all));
+    }
+
+    private Prerequisite prerequisite(Object method) {
+        return Objects.requireNonNull(prerequisites.get(method));
     }
 
     /** Returns the transactions that MPREG may begin around the methods. */
@@ -187,6 +195,7 @@ public final class ServedMethods {
                                     node,
                                     shown)
                             .shownAs(shown);
+            prerequisite(observer).metBy(shown, tracked);
             running.receivers.add(tracked);
             all.add(tracked);
         }
@@ -209,6 +218,7 @@ public final class ServedMethods {
             Receiver shown =
                     node.receivers().add(served.role().kind(), DefinitionErrors.name(method));
             if (served instanceof ConsumerMethod consumer) {
+                prerequisite(served).metBy(shown);
                 ConsumerCalls calls = consumer.calls(invoker, running.calls, node, shown);
                 consumer.input()
                         .batch()
@@ -220,6 +230,7 @@ public final class ServedMethods {
             } else if (served instanceof ServedMethod.Registered alone) {
                 TrackedRegistration<?> tracked =
                         alone.tracked(invoker, running.calls, node, shown).shownAs(shown);
+                prerequisite(served).metBy(shown, tracked);
                 running.receivers.add(tracked);
                 (served instanceof SubscriberMethod subscriber && subscriber.isPersistent()
                                 ? persistent
@@ -231,7 +242,7 @@ public final class ServedMethods {
                 .forEach(consumer -> early.consumers.add(consumer.tracked()));
         // Those that may wait for the cluster's registry come last, so that they delay no others.
         all.addAll(leaders.start(manager, ejbs, node.host(), node.receivers()));
-        node.prerequisites().tryNow();
+        node.prerequisites().tryBindings(bound);
         all.addAll(bound);
         all.addAll(persistent);
         all.addAll(early.consumers);

@@ -7,6 +7,8 @@ import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.node.Prerequisite;
+import io.mpreg.api.cdi.node.Prerequisites;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.receiver.SubscriberCalls;
 import io.mpreg.api.cdi.security.MethodGuard;
@@ -116,6 +118,17 @@ record SubscriberMethod(
     }
 
     @Override
+    public Prerequisite addTo(Prerequisites all) {
+        SubscriptionSpec spec = spec();
+        return spec.persistent()
+                ? all.addName(spec)
+                : all.addReceiver(
+                        DefinitionErrors.name(signature.method()),
+                        Optional.empty(),
+                        spec.patterns());
+    }
+
+    @Override
     public Optional<String> durableReceiver() {
         return DeclaredSubscription.of(annotation, options)
                 .durable()
@@ -139,8 +152,7 @@ record SubscriberMethod(
     @Override
     public TrackedRegistration<Subscription> tracked(
             BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver) {
-        SubscriptionSpec spec =
-                DeclaredSubscription.of(annotation, options).shared(shared).selector(selector);
+        SubscriptionSpec spec = spec();
         SubscriberListener listener =
                 new SubscriberListener(
                         this,
@@ -159,6 +171,10 @@ record SubscriberMethod(
                         client.topics()
                                 .<Object>subscribe(
                                         id.map(spec::id).orElse(spec), payload.type(), listener));
+    }
+
+    private SubscriptionSpec spec() {
+        return DeclaredSubscription.of(annotation, options).shared(shared).selector(selector);
     }
 
     boolean isPersistent() {

@@ -23,7 +23,6 @@ import io.mpreg.wire.name.TopicGrammar;
 import io.mpreg.wire.transaction.EarlyDeclaration;
 import io.mpreg.wire.transaction.RefusalKind;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,7 +33,6 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The operations of a starting application that need the cluster, while the node in its server has
@@ -52,6 +50,8 @@ public final class EarlyStart {
     private final NodeTracker node;
     private final NodeJoin join;
     private final EarlyListeners listeners;
+    private final DeferredOperations ids =
+            new DeferredOperations(Codecs.plain(), Clock.systemUTC());
 
     /** Counts up when an operation is marked as early, and again when the node has it. */
     private final AtomicLong stored = new AtomicLong();
@@ -60,9 +60,8 @@ public final class EarlyStart {
     private volatile long delivered;
 
     // Guarded by this.
-    private final Map<String, List<EarlyDeclaration>> annotated = new LinkedHashMap<>();
+    private final Map<String, Set<EarlyDeclaration>> annotated = new LinkedHashMap<>();
     private final Set<String> boundPatterns = new LinkedHashSet<>();
-    private @Nullable DeferredOperations ids;
 
     EarlyStart(NodeTracker node) {
         this.node = node;
@@ -75,11 +74,13 @@ public final class EarlyStart {
      * the early way now.
      */
     public boolean mayDefer(String target) {
-        return isDeferring(target) || join.isFirstJoin(target.equals(TOPICS));
+        return isDeferring(target)
+                || node.prerequisites().lacksFor(target)
+                || join.isFirstJoin(target.equals(TOPICS));
     }
 
     /** Runs an operation for a queue, or its replacement if the node has not joined. */
-    public <T> T run(String queue, Supplier<T> operation, Supplier<Optional<T>> replacement) {
+    private <T> T run(String queue, Supplier<T> operation, Supplier<Optional<T>> replacement) {
         Optional<T> deferred = isDeferring(queue) ? replacement.get() : Optional.empty();
         if (deferred.isPresent()) {
             return deferred.get();
@@ -94,9 +95,38 @@ public final class EarlyStart {
         }
     }
 
-    /** Works like {@link #run} for a message to a topic. */
+    /** Works like {@link #run} for a message to a queue, after its {@link Prerequisites}. */
+    public <T> T send(String queue, Supplier<T> operation, Supplier<Optional<T>> replacement) {
+        return after(() -> node.prerequisites().meetForQueue(queue), queue, operation, replacement);
+    }
+
+    /** Works like {@link #run} for an operation that may concern any topic. */
     public <T> T route(Supplier<T> operation, Supplier<Optional<T>> replacement) {
         return run(TOPICS, operation, replacement);
+    }
+
+    /** Works like {@link #send} for a message to a topic. */
+    public <T> T route(String topic, Supplier<T> operation, Supplier<Optional<T>> replacement) {
+        return after(
+                () -> node.prerequisites().meetForTopic(topic), TOPICS, operation, replacement);
+    }
+
+    /* The node may only have stored a declaration. The inner run then lets the message follow it. */
+    private <T> T after(
+            Runnable declarations,
+            String target,
+            Supplier<T> operation,
+            Supplier<Optional<T>> replacement) {
+        if (node.prerequisites().areMet()) {
+            return run(target, operation, replacement);
+        }
+        return run(
+                target,
+                () -> {
+                    declarations.run();
+                    return run(target, operation, replacement);
+                },
+                replacement);
     }
 
     /* One node of a pair soon takes declarations and sends by itself, but cannot route until it has met the other. */
@@ -143,13 +173,24 @@ public final class EarlyStart {
     }
 
     /**
-     * Notes a queue or binding of an annotation, which must precede the early operations that rely
-     * on it.
+     * Notes a declaration of an annotation, which must precede the early operations that rely on
+     * it.
      */
-    public synchronized void expect(EarlyDeclaration declaration) {
+    synchronized void expect(EarlyDeclaration declaration) {
         annotated
-                .computeIfAbsent(declaration.queue().orElseThrow(), queue -> new ArrayList<>())
+                .computeIfAbsent(declaration.queue().orElse(TOPICS), queue -> new LinkedHashSet<>())
                 .add(declaration);
+    }
+
+    /** Has a node make a declaration at once, or store it if it has not joined. */
+    void declareNow(MpregClient client, EarlyDeclaration declaration) {
+        commit(client, declaration);
+        // Until its next pass, the node holds back the rows that depend on it.
+        join.deliverMessages();
+    }
+
+    private void commit(MpregClient client, EarlyDeclaration declaration) {
+        commit(client, ids.nextId(), declaration.toOperation(ids.nextId()));
     }
 
     /** Registers a consumer now, or after the join. */
@@ -200,7 +241,8 @@ public final class EarlyStart {
         boolean byTopic =
                 operation instanceof DeferredOperation.SendVia
                         || operation instanceof DeferredOperation.Publish;
-        return run(
+        return after(
+                () -> node.prerequisites().meet(operation),
                 byTopic ? TOPICS : operation.target(),
                 () -> check.apply(operation),
                 () -> marked(operation).map(check));
@@ -269,10 +311,7 @@ public final class EarlyStart {
     }
 
     private void write(EarlyDeclaration declaration, Identity actor) {
-        if (ids == null) {
-            ids = new DeferredOperations(Codecs.plain(), Clock.systemUTC());
-        }
-        commit(node.clientOf(actor), ids.nextId(), declaration.toOperation(ids.nextId()));
+        commit(node.clientOf(actor), declaration);
         if (declaration.kind() == EarlyDeclaration.Kind.BINDING) {
             QueueBinding binding = declaration.asBinding();
             if (binding.enabled() && binding.selector().isEmpty()) {

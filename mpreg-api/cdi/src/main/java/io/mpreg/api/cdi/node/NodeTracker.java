@@ -52,7 +52,7 @@ public final class NodeTracker implements AutoCloseable {
     private final TrackedRegistrations registrations = new TrackedRegistrations(this);
     private final TrackedRegions regions = new TrackedRegions(this);
     private final Prerequisites prerequisites = new Prerequisites(this);
-    private final Receivers receivers = new Receivers();
+    private final Receivers receivers = new Receivers(prerequisites);
     private final UnstartedFlows flows =
             new UnstartedFlows((delay, report) -> application().threads().after(delay, report));
     private final EarlyStart early = new EarlyStart(this);
@@ -233,7 +233,7 @@ public final class NodeTracker implements AutoCloseable {
         executeSoon(this::refresh);
     }
 
-    /** Returns the declarations that must be in force before the application routes a message. */
+    /** Returns the declarations that must be in force before the application sends a message. */
     public Prerequisites prerequisites() {
         return prerequisites;
     }

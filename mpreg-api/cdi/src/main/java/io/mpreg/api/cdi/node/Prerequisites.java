@@ -1,64 +1,368 @@
 package io.mpreg.api.cdi.node;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.client.Receiver;
+import io.mpreg.client.Receivers;
+import io.mpreg.wire.name.SegmentMatcher;
+import io.mpreg.wire.transaction.DeferredCall;
+import io.mpreg.wire.transaction.EarlyDeclaration;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /**
- * The durable declarations that an application's messages must not overtake, until a node has
- * answered each of them. They are registered in the background too, which reports and repeats those
- * that fail.
+ * The declarations that an application's messages must not overtake, until a node has answered each
+ * of them. A message first makes those that it needs, so one that the node cannot make now holds
+ * back only its own messages. They are registered in the background too, which reports and repeats
+ * those that fail.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class Prerequisites {
+public final class Prerequisites implements Receivers.Channels {
 
     private static final System.Logger LOG = System.getLogger(Prerequisites.class.getName());
 
+    /** The time for which rows wait for receivers that do not start. Startup code may await one. */
+    private static final Duration LONGEST_START = Duration.ofMinutes(1);
+
+    /** The details of the failure for a queue that exists, but has no owner now. */
+    private static final List<String> OWNER_IS_AWAY = List.of("queue", "retryAfterMs");
+
     private final NodeTracker node;
-    private final Queue<TrackedRegistration<?>> pending = new ConcurrentLinkedQueue<>();
+    private final Queue<Prerequisite> pending = new ConcurrentLinkedQueue<>();
+    private final Queue<QueueBinding> bindings = new ConcurrentLinkedQueue<>();
+
+    /** The time at which a row first waited for a receiver to start. */
+    private final AtomicLong waitingSince = new AtomicLong(Long.MAX_VALUE);
 
     Prerequisites(NodeTracker node) {
         this.node = node;
     }
 
-    /** Adds declarations, without looking for a node. */
-    public void add(List<? extends TrackedRegistration<?>> more) {
-        pending.addAll(more);
+    /** Adds a binding, with the settings for its queue if that may be created. */
+    public void addBinding(
+            Optional<QueueSpec> queue, QueueBinding binding, TrackedRegistration<?> declaration) {
+        queue.map(EarlyDeclaration::of).ifPresent(node.early()::expect);
+        expect(binding);
+        add(
+                new Prerequisite(
+                        declaration.description(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        binding.patterns(),
+                        declaration));
     }
 
-    /** Makes the pending declarations on this thread, if the node can take them now. */
-    public void tryNow() {
+    private void expect(QueueBinding binding) {
+        node.early().expect(EarlyDeclaration.of(binding));
+        bindings.add(binding);
+    }
+
+    /** Adds a consumer's group, with the settings for its queue if that may be created. */
+    public Prerequisite addGroup(
+            Optional<QueueSpec> queue, ConsumerSpec consumer, Receivers.Opener opener) {
+        EarlyDeclaration group = EarlyDeclaration.of(consumer);
+        // A node would create a missing queue for the group, also in the place of a stream.
+        queue.ifPresent(
+                spec -> {
+                    node.early().expect(EarlyDeclaration.of(spec));
+                    node.early().expect(group);
+                });
+        return add(
+                new Prerequisite(
+                        group.description(),
+                        Optional.of(consumer.queue()),
+                        Optional.empty(),
+                        List.of(),
+                        TrackedRegistration.ofDeclaration(
+                                group.description(),
+                                client -> declareGroup(client, group, opener))));
+    }
+
+    private void declareGroup(MpregClient client, EarlyDeclaration group, Receivers.Opener opener) {
         try {
-            if (!pending.isEmpty() && node.connectedClient().isPresent()) {
-                meet();
+            opener.open(client.queues(), group.asGroup()).close();
+        } catch (MpregUnavailableException e) {
+            if (!e.details().keySet().containsAll(OWNER_IS_AWAY)) {
+                throw e;
             }
+            // A send may park meanwhile. The node knows without the owner whether the group exists.
+            node.early().declareNow(client, group);
+        }
+    }
+
+    /** Adds a persistent name. */
+    public Prerequisite addName(SubscriptionSpec persistent) {
+        EarlyDeclaration name = EarlyDeclaration.of(persistent);
+        node.early().expect(name);
+        return add(
+                new Prerequisite(
+                        name.description(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        persistent.patterns(),
+                        TrackedRegistration.ofDeclaration(
+                                name.description(),
+                                client -> node.early().declareNow(client, name))));
+    }
+
+    /** Adds a function or subscriber, which exists only by its registration. */
+    public Prerequisite addReceiver(String name, Optional<String> function, List<String> patterns) {
+        return add(
+                new Prerequisite(
+                        "the registration of " + name, Optional.empty(), function, patterns, null));
+    }
+
+    @Override
+    public void readsQueue(
+            Receiver channel,
+            ConsumerSpec consumer,
+            Optional<QueueBinding> binding,
+            Receivers.Opener opener) {
+        addGroup(Optional.of(QueueSpec.named(consumer.queue())), consumer, opener).metBy(channel);
+        binding.ifPresent(this::expect);
+    }
+
+    @Override
+    public void readsTopics(Receiver channel, List<String> patterns) {
+        addReceiver(channel.name(), Optional.empty(), patterns).metBy(channel);
+    }
+
+    private Prerequisite add(Prerequisite one) {
+        pending.add(one);
+        return one;
+    }
+
+    /** Returns whether no message has anything to wait for. After the start that costs nothing. */
+    public boolean areMet() {
+        return pending.isEmpty();
+    }
+
+    private List<Prerequisite> unmet(Predicate<Prerequisite> needed) {
+        pending.removeIf(Prerequisite::isMet);
+        return pending.stream().filter(needed).toList();
+    }
+
+    /** Returns whether a message to a queue has yet to make a declaration. */
+    boolean lacksFor(String queue) {
+        return !areMet() && !ofQueue(queue).isEmpty();
+    }
+
+    private List<Prerequisite> ofQueue(String queue) {
+        return unmet(one -> one.queue.filter(queue::equals).isPresent());
+    }
+
+    private List<Prerequisite> ofTopic(String topic) {
+        return unmet(
+                one ->
+                        one.hears(topic)
+                                || one.queue.filter(queue -> isBound(queue, topic)).isPresent());
+    }
+
+    private boolean isBound(String queue, String topic) {
+        return bindings.stream()
+                .filter(binding -> binding.queue().equals(queue))
+                .flatMap(binding -> binding.patterns().stream())
+                .anyMatch(pattern -> SegmentMatcher.matches(pattern, topic));
+    }
+
+    private List<Prerequisite> of(DeferredOperation operation) {
+        return switch (operation.kind()) {
+            case SEND -> ofQueue(operation.target());
+            case SEND_VIA, PUBLISH -> ofTopic(operation.target());
+            case CALL ->
+                    unmet(one -> one.function.filter(name -> calls(operation, name)).isPresent());
+            case INVALIDATE -> List.of();
+        };
+    }
+
+    private static boolean calls(DeferredOperation call, String function) {
+        try {
+            return DeferredCall.request((DeferredOperation.Call) call).commands().stream()
+                    .map(Command::function)
+                    .anyMatch(function::equals);
+        } catch (MpregException malformed) {
+            // The node refuses this call for good.
+            return false;
+        }
+    }
+
+    /** Makes the declarations of a queue, or throws if the node cannot take them now. */
+    public void meetForQueue(String queue) {
+        if (!areMet()) {
+            ofQueue(queue).forEach(this::attempt);
+        }
+    }
+
+    /** Makes the declarations that hear a topic, or throws if the node cannot take them now. */
+    public void meetForTopic(String topic) {
+        if (!areMet()) {
+            ofTopic(topic).forEach(this::attempt);
+            tryOtherGroups();
+        }
+    }
+
+    /** Does the same for an operation of a transaction without an outbox. */
+    void meet(DeferredOperation operation) {
+        if (operation instanceof DeferredOperation.Publish publish
+                && publish.publication().guarantee() == Guarantee.FIRE_AND_FORGET) {
+            // A publication without a guarantee must not wait for the cluster.
+            unmet(one -> !one.durable && one.function.isEmpty() && one.hears(publish.target()))
+                    .forEach(this::tryQuietly);
+        } else if (isByTopic(operation)) {
+            meetForTopic(operation.target());
+        } else {
+            of(operation).forEach(this::attempt);
+        }
+    }
+
+    /**
+     * Tries the durable declarations of a message for the outbox, and returns whether the node may
+     * check it now. That check would create a missing queue without its declared settings.
+     */
+    public boolean allowCheck(DeferredOperation row) {
+        if (areMet() || row instanceof DeferredOperation.Publish) {
+            return true;
+        }
+        List<Prerequisite> durable = of(row).stream().filter(one -> one.durable).toList();
+        tryAll(durable::contains);
+        return durable.stream().allMatch(Prerequisite::isMet);
+    }
+
+    private static boolean isByTopic(DeferredOperation operation) {
+        return operation instanceof DeferredOperation.SendVia
+                || operation instanceof DeferredOperation.Publish;
+    }
+
+    /** Makes the bindings on this thread, if the node can take them now. */
+    public void tryBindings(List<? extends TrackedRegistration<?>> declarations) {
+        if (!declarations.isEmpty() && node.connectedClient().isPresent()) {
+            tryAll(one -> declarations.stream().anyMatch(binding -> binding == one.registration));
+        }
+    }
+
+    /*
+     * Others may have bound a queue of the application to the topic. That is only possible, so
+     * nothing waits for such a group. Before the start, its queue is left to the startup code.
+     */
+    private void tryOtherGroups() {
+        tryAll(one -> one.queue.isPresent() && one.hasReceiver());
+    }
+
+    /* After one failure, each further attempt would wait just as long for the node. */
+    private void tryAll(Predicate<Prerequisite> chosen) {
+        for (Prerequisite one : unmet(chosen)) {
+            if (!isStalled()) {
+                tryQuietly(one);
+            }
+        }
+    }
+
+    private boolean isStalled() {
+        return pending.stream().anyMatch(one -> one.postponement != null);
+    }
+
+    /**
+     * Makes the declarations of an outbox's row, and returns the reason why the row has to wait.
+     * After a failure the attempts go on in the background, so that other rows are not delayed.
+     */
+    public Optional<MpregException> obstacle(DeferredOperation row) {
+        for (Prerequisite one : of(row)) {
+            if (isStalled()) {
+                retryInBackground(one);
+            } else {
+                tryQuietly(one);
+            }
+            if (!one.isMet() && !hasWaitedTooLong(one)) {
+                return Optional.of(
+                        MpregException.of(
+                                ErrorCode.UNAVAILABLE,
+                                "the application has yet to make "
+                                        + one.description
+                                        + Objects.requireNonNullElse(one.postponement, "")));
+            }
+        }
+        if (isByTopic(row)) {
+            tryOtherGroups();
+        }
+        return Optional.empty();
+    }
+
+    private void retryInBackground(Prerequisite one) {
+        if (one.retrying.compareAndSet(false, true)) {
+            node.executeSoon(
+                    () -> {
+                        try {
+                            tryQuietly(one);
+                        } finally {
+                            one.retrying.set(false);
+                        }
+                    });
+        }
+    }
+
+    private boolean hasWaitedTooLong(Prerequisite one) {
+        if (one.registration != null) {
+            return false;
+        }
+        long now = node.application().threads().millis();
+        if (now - waitingSince.accumulateAndGet(now, Math::min) < LONGEST_START.toMillis()) {
+            return false;
+        }
+        one.settle();
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "the outbox has waited {0} s for {1}, and sends its rows without it. Startup code that waits for its own message should be an observer of Startup",
+                LONGEST_START.toSeconds(),
+                one.description);
+        return true;
+    }
+
+    private void tryQuietly(Prerequisite one) {
+        try {
+            attempt(one);
         } catch (MpregException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the declarations have to wait for the node", e);
+            LOG.log(System.Logger.Level.DEBUG, one.description + " has to wait for the node", e);
         }
     }
 
-    /** Makes the pending declarations, or throws if the node cannot take them now. */
-    public void meet() {
-        for (TrackedRegistration<?> next; (next = pending.peek()) != null; ) {
-            if (isAnswered(next)) {
-                pending.remove(next);
-            }
+    /* A receiver is left as it is before the application's start, and while another thread registers it. */
+    private void attempt(Prerequisite one) {
+        TrackedRegistration<?> tracked = one.registration;
+        if (tracked == null) {
+            return;
         }
-    }
-
-    private boolean isAnswered(TrackedRegistration<?> declaration) {
-        AttachedNode own = node.attachOwn();
         try {
-            return declaration.registerWith(own, node::isCurrent);
+            if (one.durable) {
+                node.place(tracked);
+            } else {
+                node.host()
+                        .register(
+                                tracked.description(),
+                                () -> tracked.unlessBusy(() -> node.place(tracked)));
+            }
         } catch (MpregUnavailableException | MpregTimeoutException later) {
+            one.postponement = ": " + TrackedRegistrations.describe(later);
             throw later;
         } catch (MpregException refusal) {
-            // It must not stop all messages for good.
-            return true;
+            // It must not stop the messages for good. The receiver's registration reports it.
+            one.settle();
         }
     }
 }

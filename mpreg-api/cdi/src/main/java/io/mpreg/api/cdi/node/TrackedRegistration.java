@@ -199,6 +199,29 @@ public final class TrackedRegistration<R extends Registration> {
         }
     }
 
+    /**
+     * Runs an attempt to register, unless one is in flight for long or on this thread. That one may
+     * be waiting for the listener that calls this.
+     */
+    void unlessBusy(Runnable attempt) {
+        if (!lock.isHeldByCurrentThread() && tryLock()) {
+            try {
+                attempt.run();
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+
+    private boolean tryLock() {
+        try {
+            return lock.tryLock(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
     /*
      * Closes this registration if the node has ended it with a failure. A stopping node ends it normally, and the next node gets it again.
      */
@@ -264,12 +287,7 @@ public final class TrackedRegistration<R extends Registration> {
      * for the listener that is closing.
      */
     private boolean awaitRegistration() {
-        boolean settled = false;
-        try {
-            settled = lock.tryLock(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        boolean settled = tryLock();
         // A listener may also close from within the registering call, on the same thread.
         abandoned = !settled || lock.getHoldCount() > 1;
         return settled;

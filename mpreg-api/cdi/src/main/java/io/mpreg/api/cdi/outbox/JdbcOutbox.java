@@ -181,7 +181,9 @@ public final class JdbcOutbox {
 
     void check(Identity caller, DeferredOperation operation) {
         try {
-            reachable(caller).ifPresent(client -> client.check(operation));
+            reachable(caller)
+                    .filter(any -> node.prerequisites().allowCheck(operation))
+                    .ifPresent(client -> client.check(operation));
         } catch (MpregException e) {
             if (OutboxOrder.isFinal(e)) {
                 throw e;
@@ -295,7 +297,10 @@ public final class JdbcOutbox {
 
     private Map<Ulid, MpregException> deliver(Identity caller, List<DeferredOperation> operations) {
         if (caller.isNone() || node.callers().actsAsCaller()) {
-            return node.clientOf(caller).transactions().deliver(operations);
+            return DeclarationGate.deliver(
+                    node.prerequisites(),
+                    operations,
+                    node.clientOf(caller).transactions()::deliver);
         }
         MpregException refusal =
                 MpregException.of(

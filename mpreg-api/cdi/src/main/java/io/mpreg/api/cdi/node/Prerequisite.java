@@ -1,0 +1,83 @@
+package io.mpreg.api.cdi.node;
+
+import io.mpreg.client.Receiver;
+import io.mpreg.wire.name.SegmentMatcher;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One of an application's {@link Prerequisites}. The node makes a durable one without the
+ * application's beans. Any other needs the registration of its receiver, which exists only once the
+ * application has started.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class Prerequisite {
+
+    final String description;
+
+    /** The queue of a consumer group. */
+    final Optional<String> queue;
+
+    final Optional<String> function;
+    final boolean durable;
+    private final List<String> patterns;
+    private volatile @Nullable Receiver receiver;
+    volatile @Nullable TrackedRegistration<?> registration;
+
+    private volatile boolean settled;
+    final AtomicBoolean retrying = new AtomicBoolean();
+
+    /** The reason why the node could not make it; null before such a failure. */
+    volatile @Nullable String postponement;
+
+    Prerequisite(
+            String description,
+            Optional<String> queue,
+            Optional<String> function,
+            List<String> patterns,
+            @Nullable TrackedRegistration<?> declaration) {
+        this.description = description;
+        this.queue = queue;
+        this.function = function;
+        this.patterns = patterns;
+        this.durable = declaration != null;
+        this.registration = declaration;
+    }
+
+    /** Notes the receiver whose own registration meets it too. */
+    public void metBy(Receiver shown) {
+        receiver = shown;
+    }
+
+    /** Notes the receiver, and the registration that a sender may make for it. */
+    public void metBy(Receiver shown, TrackedRegistration<?> tracked) {
+        metBy(shown);
+        if (!durable) {
+            registration = tracked;
+        }
+    }
+
+    boolean hasReceiver() {
+        return receiver != null;
+    }
+
+    /** Lets the messages go without it. */
+    void settle() {
+        settled = true;
+    }
+
+    boolean isMet() {
+        Receiver shown = receiver;
+        TrackedRegistration<?> tracked = registration;
+        return settled
+                || (shown != null && shown.wasAnswered())
+                || (tracked != null && tracked.wasRegistered());
+    }
+
+    boolean hears(String topic) {
+        return patterns.stream().anyMatch(pattern -> SegmentMatcher.matches(pattern, topic));
+    }
+}
