@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc;
 import io.mpreg.api.Headers;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.cluster.spi.Belonging;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.LateTries;
@@ -61,6 +62,11 @@ record NodePeers(KeptCalls durable, LateTries tries, @Nullable ClusterRpc cluste
     @Override
     public Belonging belonging() {
         return cluster == null ? Belonging.SURE : cluster.reviews().belonging();
+    }
+
+    @Override
+    public boolean hasReached(ReleaseLevel level) {
+        return cluster == null || cluster.releaseGate().hasReached(level);
     }
 
     @Override

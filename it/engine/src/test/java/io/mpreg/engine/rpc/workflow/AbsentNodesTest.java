@@ -68,6 +68,25 @@ class AbsentNodesTest extends ClusterFixture {
         assertThat(steps("w")).containsExactly("1");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anIdThatAnAbsentNodeLacksIsUnknown(boolean pair) {
+        lab = new RegistrySteps(1, "mpreg.queue.replicas", "1");
+        if (pair) {
+            lab.formPair();
+        } else {
+            lab.form("a", "b", "c");
+        }
+        submit("a", "w", PAID);
+        lab.cutPower("a");
+        lab.pass(15_000);
+
+        assertThat(lab.await(rpc("b").statusAsync("other"))).isEmpty();
+        assertThat(lab.blocking(() -> rpc("b").cancel("other"))).isFalse();
+        assertThatThrownBy(() -> lab.await(rpc("b").statusAsync("w")))
+                .hasMessageContaining("may be on node 'a'");
+    }
+
     @Test
     void aTimeOutWaitsForTheNodeThatKeepsItsEvent() {
         edition = "0.5";

@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Signals, conditions, and the waits for events and other workflows. */
@@ -222,6 +223,29 @@ class SignalsTest extends ClusterFixture {
         assertThat(steps("parent")).containsExactly("WAITING");
         signal("c", "child", 1);
         assertThat(steps("parent")).containsExactly("\"SUCCEEDED\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "3, true"})
+    void aLateStepFindsTheEndOfAWorkflowWhoseResultHasExpired(String replicas, boolean endsFirst) {
+        start("mpreg.queue.replicas", replicas, "mpreg.rpc.durable-result-time", "1m");
+        submit("a", "child", endsFirst ? echo("quick", 1) : PAID);
+        submit("b", "parent", PAID, Command.awaiting("child", "child"));
+        lab.pass(1_000);
+        // Its node forgets that the child is watched, so that it announces nothing.
+        lab.cutPower("a");
+        lab.start("a").pass(10_000);
+        if (!endsFirst) {
+            signal("c", "child", 1);
+        }
+        lab.pass(130_000);
+        assertThat(lab.await(rpc("c").statusAsync("child"))).isEmpty();
+        lab.cutPower("b");
+        lab.start("b").pass(10_000);
+
+        signal("c", "parent", 1);
+
+        assertThat(steps("parent")).containsExactly("1", "\"SUCCEEDED\"");
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.RequestMoves;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -64,7 +65,7 @@ public final class ClusterRpc {
         replicated = new ReplicatedCalls(cluster, leaders, durable, answering);
         OtherStores stores = new OtherStores(cluster, replicated);
         moves = new CallMoves(stores, durable.own(), host.platform().clock());
-        requests = new RemoteRequests(cluster, replicated, moves);
+        requests = new RemoteRequests(cluster, replicated, moves, this::mayHave);
         submissions = new Submissions(cluster, durable, requests);
         reviews = new IdReviews(cluster, durable.own(), replicated, submissions.ids());
         moves.afterHandOver(submissions.ids()::handedOver);
@@ -90,6 +91,10 @@ public final class ClusterRpc {
                                                 answer ->
                                                         stores.following(
                                                                 durable.own(), query, answer)));
+    }
+
+    private CompletableFuture<List<String>> mayHave(Set<String> nodes, String id) {
+        return submissions.ids().mayHave(nodes, id);
     }
 
     public ClusterStores stores() {

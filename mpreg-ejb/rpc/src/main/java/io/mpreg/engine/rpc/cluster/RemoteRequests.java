@@ -38,7 +38,7 @@ import java.util.function.Supplier;
 /**
  * The requests that other nodes have accepted. A generated id leads to its node; for an id that a
  * caller chose, all nodes are asked. A request is unknown only if every node that could have it
- * says so.
+ * says so, or is known to lack it.
  *
  * <p><b>Threads.</b> Thread-safe. Methods without a future block.
  */
@@ -55,11 +55,18 @@ public final class RemoteRequests {
 
     private final ReplicatedCalls replicated;
     private final CallMoves moves;
+    private final Holders absent;
+
+    /** The rule by which a start tells the absent nodes that may have an id. */
+    interface Holders {
+        /** Works like {@link RequestIds#mayHave}. */
+        CompletableFuture<List<String>> among(Set<String> nodes, String id);
+    }
 
     private record Answer(Member from, Fields object) {}
 
-    RemoteRequests(Cluster cluster, ReplicatedCalls replicated, CallMoves moves) {
-
+    RemoteRequests(Cluster cluster, ReplicatedCalls replicated, CallMoves moves, Holders absent) {
+        this.absent = absent;
         this.moves = moves;
         this.replicated = replicated;
 
@@ -130,13 +137,11 @@ public final class RemoteRequests {
                 RequestIdentity.nodeOf(query.id()).isPresent()
                         ? orElse(answerOf(named, query, unheard), () -> orElse(keeper.get(), rest))
                         : orElse(rest.get(), keeper);
-        return found.thenApply(
-                answer -> {
-                    if (answer.fields().isEmpty()) {
-                        requireAllHeard(query.id(), unheard);
-                    }
-                    return answer;
-                });
+        return found.thenCompose(
+                answer ->
+                        answer.fields().isEmpty()
+                                ? requireAllHeard(query.id(), unheard).thenApply(none -> answer)
+                                : CompletableFuture.completedFuture(answer));
     }
 
     private CompletableFuture<Fields> answerOf(
@@ -155,17 +160,24 @@ public final class RemoteRequests {
                                 : CompletableFuture.completedFuture(answer));
     }
 
-    private void requireAllHeard(String requestId, Set<String> unheard) {
-        List<String> holders =
-                RequestIdentity.nodeOf(requestId)
-                        .filter(
-                                named ->
-                                        unheard.contains(named)
-                                                || moves.hasStayedAt(
-                                                        named, RequestIdentity.millisOf(requestId)))
-                        .map(named -> unheard.contains(named) ? List.of(named) : List.<String>of())
-                        .orElseGet(() -> List.copyOf(unheard));
-        requireNone(requestId, holders);
+    private CompletableFuture<Void> requireAllHeard(String requestId, Set<String> unheard) {
+        return RequestIdentity.nodeOf(requestId)
+                .map(
+                        named ->
+                                CompletableFuture.completedFuture(
+                                        mayHaveGenerated(requestId, named, unheard)))
+                .orElseGet(() -> absent.among(unheard, requestId))
+                .thenAccept(nodes -> requireNone(requestId, nodes));
+    }
+
+    /* The members know only the chosen ids of a node for sure. */
+    private List<String> mayHaveGenerated(String requestId, String named, Set<String> unheard) {
+        if (unheard.contains(named)) {
+            return List.of(named);
+        }
+        return moves.hasStayedAt(named, RequestIdentity.millisOf(requestId))
+                ? List.of()
+                : List.copyOf(unheard);
     }
 
     /**

@@ -254,6 +254,9 @@ public sealed interface Fact {
     /** A message for an awaited event. Its record carries the value. */
     record Arrival(int event, long at, String messageId) implements Fact {}
 
+    /** The end of another workflow, for which a later step waits. */
+    record OtherEnd(String workflow, WorkflowState state) implements Fact {}
+
     /** The end of a wait by its time, or by a message that lacks the wanted field. */
     record WaitEnd(int event, long at, Optional<CommandOutcome.Error> error) implements Fact {}
 

@@ -58,6 +58,7 @@ public record FactRecord(
                     new Kind<>("edit", Fact.Edit.class, Form.of(Fact.Edit.class)),
                     new Kind<>("arrival", Fact.Arrival.class, Form.of(Fact.Arrival.class)),
                     new Kind<>("waitEnd", Fact.WaitEnd.class, Form.of(Fact.WaitEnd.class)),
+                    new Kind<>("otherEnd", Fact.OtherEnd.class, Form.of(Fact.OtherEnd.class)),
                     new Kind<>("stop", Fact.Stop.class, Form.of(Fact.Stop.class)),
                     new Kind<>("departure", Fact.Departure.class, Form.of(Fact.Departure.class)),
                     new Kind<>("receipt", Fact.Receipt.class, Form.of(Fact.Receipt.class)),

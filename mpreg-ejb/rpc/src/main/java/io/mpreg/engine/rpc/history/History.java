@@ -61,6 +61,7 @@ public final class History {
     private final Map<Integer, StoredValue> edits = new HashMap<>();
     private final Map<Integer, List<Arrived>> arrivals = new HashMap<>();
     private final Map<Integer, Fact.WaitEnd> waitEnds = new HashMap<>();
+    private final Map<String, WorkflowState> otherEnds = new HashMap<>();
 
     /** For each event, the number of commands that need it and have no outcome. */
     private final int[] waiting;
@@ -170,6 +171,8 @@ public final class History {
             stop = decision;
             endOpenCommands(decision);
             paused.stream().filter(step -> onPurpose || !isUndoable(step)).forEach(overtaken::set);
+        } else if (fact instanceof Fact.OtherEnd other) {
+            otherEnds.putIfAbsent(other.workflow(), other.state());
         } else if (fact instanceof Fact.Gap gap) {
             starts.add(gap);
         } else if (fact instanceof Fact.Shutdown) {
@@ -394,6 +397,11 @@ public final class History {
 
     public Fact.@Nullable WaitEnd waitEnd(int event) {
         return waitEnds.get(event);
+    }
+
+    /** Returns the final state in which this workflow has seen another one. */
+    public Optional<WorkflowState> endOf(String workflow) {
+        return Optional.ofNullable(otherEnds.get(workflow));
     }
 
     public Fact.@Nullable Stop stop() {

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.peer;
 
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.cluster.spi.Belonging;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.provider.LateValues;
 import io.mpreg.engine.rpc.provider.StepQuery;
@@ -38,6 +39,9 @@ public interface WorkflowPeers {
     CompletableFuture<Optional<String>> keptSignal(SignalAddress address, boolean strict);
 
     Belonging belonging();
+
+    /** Returns whether every node can read the records of a release. */
+    boolean hasReached(ReleaseLevel level);
 
     /**
      * Yields empty unless a missing node may have the only copy of a confirmed event, or else that

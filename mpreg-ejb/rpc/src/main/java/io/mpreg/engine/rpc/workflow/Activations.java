@@ -1,6 +1,7 @@
 package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.history.WorkflowView;
@@ -8,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -154,7 +156,23 @@ final class Activations {
                 resident,
                 call,
                 history,
-                new BuiltInSteps(store, resident, call.caller(), () -> hurry(resident)));
+                new BuiltInSteps(store, resident, history, call.caller(), () -> hurry(resident)),
+                new AwaitedEnds(
+                        store.services,
+                        resident,
+                        history,
+                        call.caller(),
+                        () -> hurry(resident),
+                        end -> offer(resident, end)));
+    }
+
+    private void offer(WorkflowHandle resident, Fact.OtherEnd end) {
+        post(
+                resident,
+                null,
+                activation ->
+                        Optional.ofNullable(activation.workflow())
+                                .ifPresent(workflow -> workflow.offer(end)));
     }
 
     private void deactivate(WorkflowHandle resident) {

@@ -5,9 +5,11 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
+import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.peer.SentSignal;
 import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.peer.WorkflowPeers;
@@ -29,16 +31,28 @@ import java.util.concurrent.CompletableFuture;
  * @param hurry ends the pause of the workflow
  */
 record BuiltInSteps(
-        WorkflowStore store, WorkflowHandle resident, ClientContext author, Runnable hurry) {
+        WorkflowStore store,
+        WorkflowHandle resident,
+        History history,
+        ClientContext author,
+        Runnable hurry) {
 
     /** Makes one try. The future never fails. */
     CompletableFuture<CommandEnd> run(CommandPlan step, List<Payload> args) {
+        // The history belongs to the workflow's executor, which the rest may have left.
+        Optional<WorkflowState> seen =
+                args.stream()
+                        .findFirst()
+                        .filter(any -> step.command().function().equals(WorkflowFunctions.AWAIT))
+                        .flatMap(BuiltInSteps::name)
+                        .flatMap(history::endOf);
         return store.services
                 .peers()
                 .thenCompose(
                         peers ->
                                 switch (step.command().function()) {
-                                    case WorkflowFunctions.AWAIT -> awaitEnd(peers, text(args, 0));
+                                    case WorkflowFunctions.AWAIT ->
+                                            awaitEnd(peers, text(args, 0), seen);
                                     case WorkflowFunctions.SIGNAL ->
                                             deliver(peers, signal(step, args));
                                     case WorkflowFunctions.CANCEL -> cancel(peers, text(args, 0));
@@ -68,21 +82,34 @@ record BuiltInSteps(
     }
 
     private static String text(List<Payload> args, int index) {
-        if (index < args.size()
-                && args.get(index).isJson()
-                && Json.parse(args.get(index).bytes()) instanceof String text
-                && text.length() <= Fields.MAX_ID_LENGTH) {
-            return text;
-        }
-        throw MpregRequestException.field("args[" + index + "]", "it must be an id or a name");
+        return args.stream()
+                .skip(index)
+                .findFirst()
+                .flatMap(BuiltInSteps::name)
+                .orElseThrow(
+                        () ->
+                                MpregRequestException.field(
+                                        "args[" + index + "]", "it must be an id or a name"));
     }
 
-    private CompletableFuture<CommandEnd> awaitEnd(WorkflowPeers peers, String id) {
+    /** Returns an argument if it is an id or a name. */
+    static Optional<String> name(Payload argument) {
+        return argument.isJson()
+                        && Json.parse(argument.bytes()) instanceof String text
+                        && text.length() <= Fields.MAX_ID_LENGTH
+                ? Optional.of(text)
+                : Optional.empty();
+    }
+
+    /* A workflow that has the id now comes before one that was seen earlier and has expired. */
+    private CompletableFuture<CommandEnd> awaitEnd(
+            WorkflowPeers peers, String id, Optional<WorkflowState> seen) {
         if (id.equals(resident.id)) {
             throw MpregRequestException.field("args[0]", "a workflow cannot wait for itself");
         }
         expect(id);
         return peers.watch(id, author)
+                .thenApply(state -> state.or(() -> seen))
                 .thenCompose(
                         state -> {
                             if (state.isEmpty()) {

@@ -75,6 +75,7 @@ final class Workflow implements WorkflowView.Present {
     private final Calls calls;
     private final Starts starts;
     private final Arrivals arrivals;
+    private final AwaitedEnds otherEnds;
     private final WorkflowView view;
 
     private final Stopping stopping;
@@ -89,7 +90,9 @@ final class Workflow implements WorkflowView.Present {
             WorkflowHandle resident,
             LoadedCall call,
             History history,
-            BuiltInSteps builtIns) {
+            BuiltInSteps builtIns,
+            AwaitedEnds otherEnds) {
+        this.otherEnds = otherEnds;
         this.all = all;
         this.activation = activation;
         this.store = all.store;
@@ -173,9 +176,11 @@ final class Workflow implements WorkflowView.Present {
                 if (resident.hurried && isIdle()) {
                     resident.hurried = false;
                     resident.retryAt = 0;
+                    otherEnds.lookAgain();
                 }
                 history.forEachDue(command -> advance(command, now));
                 history.dueCompensations().forEach(undo -> startIfDue(undo, 0, now));
+                dueAt(otherEnds.look(now, this::isBusy));
             }
             starts.withdrawUnused();
             dueAt(starts.nextTurnEnd(now));
@@ -452,6 +457,16 @@ final class Workflow implements WorkflowView.Present {
         return stopping.hasBegun()
                 ? CompletableFuture.completedFuture(false)
                 : arrivals.offer(event, message, store.now(resident));
+    }
+
+    /**
+     * Stores the end of a workflow for which a later step waits. The next look finds it again if
+     * this one is moving.
+     */
+    void offer(Fact.OtherEnd end) {
+        if (!finishing && idle == null && resident.halt == null && otherEnds.isNew(end)) {
+            write(end, Payload.NULL);
+        }
     }
 
     /** Yields true once a wait has a signal, and false if it cannot tell yet which one will. */
