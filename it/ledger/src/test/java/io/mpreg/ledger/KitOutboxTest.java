@@ -16,7 +16,9 @@ import jakarta.inject.Singleton;
 import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -52,6 +54,19 @@ class KitOutboxTest {
         @Transactional
         void order(int number) {
             mpreg.queues().send("orders", number);
+        }
+    }
+
+    @Test
+    void aRefusedRowRaisesItsAlert() throws SQLException {
+        try (TestNode node = TestNode.start(Site.applicationKeys("0.5", "jdbc/shop"), Shop.class);
+                Connection database = node.bean(AgroalDataSource.class).getConnection();
+                Statement insert = database.createStatement()) {
+            insert.executeUpdate(
+                    "INSERT INTO MPREG_OUTBOX (ID, APPLICATION, ORIGIN, DESTINATION, CREATED, REFUSAL, BODY) VALUES ('id', 'application', 'a', 'SEND orders', 0, 'no', X'00')");
+            node.advance(Duration.ofSeconds(30));
+            assertThat(node.client().monitor().alerts().items())
+                    .anyMatch(alert -> alert.type().equals("outbox_refused"));
         }
     }
 

@@ -10,6 +10,7 @@ import io.mpreg.api.spi.FlowHost;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.workflow.WorkflowClient;
+import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.OutboxBacklog;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -37,6 +38,7 @@ record WatchedClient(Object target, HandlerWatch watch) implements InvocationHan
                                 ApplicationDeclarer.class,
                                 EarlyDeclarer.class,
                                 FlowHost.class,
+                                MonitorReport.Receiver.class,
                                 OutboxBacklog.Receiver.class)
                         .filter(one -> one.isInstance(target))
                         .toArray(Class<?>[]::new);
