@@ -123,7 +123,7 @@ public final class LedgerRun {
                         (kind, pause) -> {
                             findings.measure("pause_" + kind + "_ms", pause.toMillis());
                             if (fault.needsFailover() && pause.compareTo(LONGEST_PAUSE) > 0) {
-                                findings.add(new Violation("paused", kind + " for " + pause));
+                                findings.add(new Violation("paused", kind + " for " + pause.toSeconds() + " s"));
                             }
                         });
     }

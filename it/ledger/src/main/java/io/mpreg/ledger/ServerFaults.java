@@ -135,14 +135,18 @@ final class ServerFaults {
         List<Integer> others = awaitMajority(node -> node != victim && site.isServing(node));
         expectWorkBeside(caught, others);
         lastFor(length);
-        if (fault == LedgerFault.VANISH) {
-            site.restart(victim);
-        }
-        examineWaits(others.get(0));
-        if (fault == LedgerFault.VANISH) {
-            site.endSessions();
-        } else {
-            site.heal();
+        countSessions();
+        switch (fault) {
+            case VANISH -> {
+                site.restart(victim);
+                expectAlert(others.get(0));
+                site.endSessions();
+            }
+            case BLIND -> {
+                expectAlert(others.get(0));
+                site.heal();
+            }
+            default -> site.heal();
         }
     }
 
@@ -196,18 +200,22 @@ final class ServerFaults {
         expect.sagas(BESIDE_SILENCE, sagas.toString());
     }
 
-    /**
-     * Looks at the work that waits for a silent server, in the database and as an operator does.
-     */
-    private void examineWaits(int node) throws Exception {
+    private void countSessions() throws Exception {
         findings.measure("sessions_after", tables.sessions("TRUE"));
         long blocked = tables.sessions(BLOCKED);
         if (blocked > 0) {
             findings.add(new Violation("blocked sessions", blocked + " wait for over 15 s"));
         }
-        List<Violation> stopped = expect.awaitWork(Duration.ZERO, "bookings", "TRUE");
-        if (!stopped.isEmpty() && site.isCalledHealthy(node)) {
-            findings.add(new Violation("called healthy", "beside " + stopped));
+    }
+
+    /** Demands that an operator is told of work that waits, although no node is missing. */
+    private void expectAlert(int node) throws Exception {
+        String soFar = new Judge(tables).workSoFar();
+        if (site.isCalledHealthy(node)) {
+            List<Violation> stopped = expect.awaitWork(Duration.ZERO, "bookings", soFar);
+            if (!stopped.isEmpty()) {
+                findings.add(new Violation("called healthy", "beside " + stopped));
+            }
         }
     }
 
@@ -266,7 +274,7 @@ final class ServerFaults {
         Saga saga = traffic.postLast(victim);
         committed = site.now();
         stranded = outbox();
-        if (tables.count("MPREG_OUTBOX WHERE DESTINATION = 'CALL " + saga.workflow() + "'") == 0) {
+        if (!traffic.isInOutbox(saga)) {
             throw new IllegalStateException("node " + victim + " has no row in the outbox");
         }
         // In older editions, this cancellation would wait for the start.

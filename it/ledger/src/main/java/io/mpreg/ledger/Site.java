@@ -131,12 +131,12 @@ public interface Site {
 
     /**
      * Ends a detained node without a sign to the others or the database, which keeps its sessions
-     * until {@link #endSessions}.
+     * until {@link #endSessions}, or on the kit until the node's restart.
      */
     void vanish(int node) throws Exception;
 
     /** Ends the sessions of a vanished node, as the database's keepalives do at last. */
-    void endSessions() throws Exception;
+    default void endSessions() throws Exception {}
 
     /** Cuts a detained node off from the others and from the database. */
     void isolate(int node) throws Exception;
@@ -147,7 +147,10 @@ public interface Site {
     /** Lets a pair complete its takeover after a kill, pause or cut. */
     default void awaitTakeover() throws Exception {}
 
-    /** Returns whether {@code mpreg check} finds nothing at a node; false if the site lacks it. */
+    /**
+     * Returns whether {@code mpreg check} soon finds nothing at a node; false if the site lacks that
+     * command. All nodes must reach each other.
+     */
     default boolean isCalledHealthy(int node) throws Exception {
         return false;
     }

@@ -135,23 +135,35 @@ final class Traffic {
         }
     }
 
-    void followUp() {
+    void followUp() throws SQLException {
         followUp(allNodes());
     }
 
     /** Tries the next transaction of each saga that awaits one, at any of some nodes. */
-    void followUp(List<Integer> nodes) {
-        awaitingNext.removeIf(saga -> followUp(saga, nodes.get(random.nextInt(nodes.size()))));
+    void followUp(List<Integer> nodes) throws SQLException {
+        for (Saga saga : List.copyOf(awaitingNext)) {
+            if (followUp(saga, nodes.get(random.nextInt(nodes.size())))) {
+                awaitingNext.remove(saga);
+            }
+        }
     }
 
-    private boolean followUp(Saga saga, int node) {
+    private boolean followUp(Saga saga, int node) throws SQLException {
         if (saga.plot() == Saga.Plot.CANCELLED_NEXT) {
             return succeeds(() -> site.cancelAndApprove(node, saga));
+        }
+        // A cancellation that ignores its transaction would find no saga to harm yet.
+        if (isInOutbox(saga)) {
+            return false;
         }
         if (succeeds(() -> site.cancelAndRollBack(node, saga))) {
             throw new IllegalStateException("the desk has not rolled a cancellation back");
         }
         return succeeds(() -> site.approve(node, saga));
+    }
+
+    boolean isInOutbox(Saga saga) throws SQLException {
+        return tables.count("MPREG_OUTBOX WHERE DESTINATION = 'CALL " + saga.workflow() + "'") > 0;
     }
 
     /**

@@ -82,9 +82,9 @@ class KitLedgerTest {
     private static int nodes(int seed, List<LedgerFault> faults) {
         int turn = seed / faults.size();
         return switch (faults.get(seed % faults.size())) {
-            case ISOLATE -> 3;
+            case VANISH, ISOLATE -> 3;
             case KILL -> new int[] {3, 2, 1}[turn % 3];
-            case CUT, BACKLOG, VANISH, BLIND -> 3 - turn % 2;
+            case CUT, BACKLOG, BLIND -> 3 - turn % 2;
             default -> SIZES[(turn + seed % faults.size()) % SIZES.length];
         };
     }
@@ -122,6 +122,6 @@ class KitLedgerTest {
     }
 
     private static boolean fits(LedgerFault fault, int nodes) {
-        return fault == LedgerFault.ISOLATE ? nodes > 2 : nodes > 1 || !fault.needsFailover();
+        return fault == LedgerFault.VANISH || fault == LedgerFault.ISOLATE ? nodes > 2 : nodes > 1 || !fault.needsFailover();
     }
 }

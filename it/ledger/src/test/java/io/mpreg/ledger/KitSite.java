@@ -27,7 +27,6 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +44,6 @@ final class KitSite implements Site, AutoCloseable {
     private static final AtomicReference<Surroundings> CURRENT = new AtomicReference<>();
 
     private final String edition = System.getProperty("ledger.edition", EDITIONS.get(0));
-    private final List<DatabaseLink> vanished = new ArrayList<>();
     private final CommitTrap trap;
     private final Version first;
     private final TestCluster cluster;
@@ -76,6 +74,8 @@ final class KitSite implements Site, AutoCloseable {
         CURRENT.set(new Surroundings(pool, partners, trap));
         Map<String, String> keys = new HashMap<>(NODE_KEYS);
         keys.putAll(Site.applicationKeys(edition, DATA_SOURCE));
+        // Each start of a node reads its journals to their ends.
+        keys.put("mpreg.journal.segment-size", "256KiB");
         if (nodes == 2) {
             keys.put("mpreg.cluster.witness", DATA_SOURCE);
         }
@@ -253,6 +253,10 @@ final class KitSite implements Site, AutoCloseable {
 
     @Override
     public void restart(int node) {
+        if (cluster.nodes().get(node).isRunning()) {
+            kill(node);
+            cluster.heal();
+        }
         cluster.nodes().get(node).restart();
         numberNodes();
     }
@@ -277,16 +281,10 @@ final class KitSite implements Site, AutoCloseable {
         link(node).resume();
     }
 
+    /* A kill would wait for the node's held threads, so it is left to the restart. */
     @Override
     public void vanish(int node) {
-        vanished.add(link(node));
-        cluster.nodes().get(node).kill();
-    }
-
-    @Override
-    public void endSessions() {
-        vanished.forEach(DatabaseLink::end);
-        vanished.clear();
+        isolate(node);
     }
 
     @Override
@@ -329,7 +327,6 @@ final class KitSite implements Site, AutoCloseable {
     public void close() {
         try (cluster) {
             // After a failure, held transactions would keep their locks from the next run.
-            endSessions();
             resumeLinks();
             // The faults make methods fail, and the judge decides whether that did harm.
             cluster.takeFailures();

@@ -40,6 +40,11 @@ final class ServerSite implements Site, AutoCloseable {
     /** A strike comes within this time of the load's start. */
     private static final int STRIKE_MS = 500;
 
+    /** The time in which the alerts about a node end after its return. */
+    private static final Duration OLD_ALERTS = Duration.ofSeconds(20);
+
+    private static final String UNROUTABLE = "unroutable";
+
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Rig rig;
@@ -285,17 +290,28 @@ final class ServerSite implements Site, AutoCloseable {
 
     @Override
     public boolean isCalledHealthy(int node) throws IOException, InterruptedException {
-        Process check =
-                new ProcessBuilder(
-                                new BuildTree(archive.root()).commandLine().toString(),
-                                "check",
-                                "--on",
-                                rig.nodes().get(node).spec().http())
-                        .redirectErrorStream(true)
-                        .start();
-        String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        progress.accept("mpreg check says: " + output.strip());
-        return check.waitFor() == 0;
+        // The signals for cancelled sagas are dead letters, whose alert would hide a missing one.
+        if (client().queues().info(UNROUTABLE).isPresent()) {
+            client().queues().purgeDeadLetters(UNROUTABLE);
+        }
+        Instant end = now().plus(OLD_ALERTS);
+        while (true) {
+            Process check =
+                    new ProcessBuilder(
+                                    new BuildTree(archive.root()).commandLine().toString(),
+                                    "check",
+                                    "--on",
+                                    rig.nodes().get(node).spec().http())
+                            .redirectErrorStream(true)
+                            .start();
+            String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            boolean healthy = check.waitFor() == 0;
+            if (healthy || now().isAfter(end)) {
+                progress.accept("mpreg check says: " + output.strip());
+                return healthy;
+            }
+            pass(OLD_ALERTS.dividedBy(4));
+        }
     }
 
     @Override
