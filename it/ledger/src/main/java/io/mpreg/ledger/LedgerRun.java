@@ -123,7 +123,10 @@ public final class LedgerRun {
                         (kind, pause) -> {
                             findings.measure("pause_" + kind + "_ms", pause.toMillis());
                             if (fault.needsFailover() && pause.compareTo(LONGEST_PAUSE) > 0) {
-                                findings.add(new Violation("paused", kind + " for " + pause.toSeconds() + " s"));
+                                findings.add(
+                                        new Violation(
+                                                "paused",
+                                                kind + " for " + pause.toSeconds() + " s"));
                             }
                         });
     }
@@ -254,10 +257,10 @@ public final class LedgerRun {
         begin.accept("group, function and persistent name");
         version = Version.RENAMED;
         site.deploy(version);
-        traffic.post(FLOOD);
-
-        traffic.post(2 * WAVE);
-        expect.promptly("receipts", "TRUE");
+        for (int posted = 0; posted <= Site.CALLS; posted += FLOOD) {
+            traffic.post(FLOOD);
+            expect.promptly("receipts", "TRUE");
+        }
     }
 
     private void stayAway(Consumer<Object> begin) throws Exception {

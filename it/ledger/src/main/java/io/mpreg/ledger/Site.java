@@ -13,6 +13,12 @@ import java.util.Map;
 public interface Site {
 
     /**
+     * The calls that fill a function. A tenth as many signals may be kept, and a few are while a
+     * node is missing.
+     */
+    int CALLS = 60;
+
+    /**
      * The nodes' configuration: that of production, with names and functions that are quickly
      * filled.
      */
@@ -21,7 +27,7 @@ public interface Site {
                     "mpreg.queue.replicas",
                     "auto",
                     "mpreg.rpc.durable-calls",
-                    Integer.toString(Routes.DEPTH),
+                    Integer.toString(CALLS),
                     "mpreg.pubsub.durable-messages",
                     Integer.toString(Routes.DEPTH));
 
@@ -148,8 +154,8 @@ public interface Site {
     default void awaitTakeover() throws Exception {}
 
     /**
-     * Returns whether {@code mpreg check} soon finds nothing at a node; false if the site lacks that
-     * command. All nodes must reach each other.
+     * Returns whether {@code mpreg check} soon finds nothing at a node; false if the site lacks
+     * that command. All nodes must reach each other.
      */
     default boolean isCalledHealthy(int node) throws Exception {
         return false;

@@ -22,7 +22,7 @@ final class Traffic {
     /** Two entries of each partner, so that each key has an order. */
     static final int WAVE = 2 * Entry.PARTNERS;
 
-    /** The sagas of one load. Two loads stay below the nodes' limit of open workflows. */
+    /** The sagas of one load. */
     private static final int SAGAS = 2 * Entry.PARTNERS;
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);

@@ -122,6 +122,8 @@ class KitLedgerTest {
     }
 
     private static boolean fits(LedgerFault fault, int nodes) {
-        return fault == LedgerFault.VANISH || fault == LedgerFault.ISOLATE ? nodes > 2 : nodes > 1 || !fault.needsFailover();
+        return fault == LedgerFault.VANISH || fault == LedgerFault.ISOLATE
+                ? nodes > 2
+                : nodes > 1 || !fault.needsFailover();
     }
 }

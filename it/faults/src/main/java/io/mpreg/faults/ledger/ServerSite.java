@@ -304,7 +304,8 @@ final class ServerSite implements Site, AutoCloseable {
                                     rig.nodes().get(node).spec().http())
                             .redirectErrorStream(true)
                             .start();
-            String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String output =
+                    new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             boolean healthy = check.waitFor() == 0;
             if (healthy || now().isAfter(end)) {
                 progress.accept("mpreg check says: " + output.strip());
