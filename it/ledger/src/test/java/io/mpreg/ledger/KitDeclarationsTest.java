@@ -220,7 +220,7 @@ class KitDeclarationsTest {
         @Inject MpregClient mpreg;
 
         void start(@Observes Startup event) {
-            mpreg.queues().send("orders", QueueMessage.of(1).park(true));
+            mpreg.queues().send("history", QueueMessage.of(1).park(true));
         }
     }
 
@@ -228,11 +228,11 @@ class KitDeclarationsTest {
     void groupsThatExistLetASendParkWhileTheirQueueIsAway() {
         try (TestCluster cluster = TestCluster.start(3, Map.of())) {
             cluster.node("c").restartWith(Durable.class);
-            assertThat(cluster.ownerOf("orders").id()).isEqualTo("c");
+            assertThat(cluster.ownerOf("history").id()).isEqualTo("c");
             cluster.node("a").stop();
             cluster.node("c").kill();
             cluster.node("a").restartWith(Durable.class, Parking.class);
-            assertThat(cluster.node("a").client().queues().browse("mpreg.parked.orders", 10))
+            assertThat(cluster.node("a").client().queues().browse("mpreg.parked.history", 10))
                     .hasSize(1);
             cluster.takeFailures();
         }

@@ -5,6 +5,7 @@ import io.mpreg.wire.name.SegmentMatcher;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,9 @@ public final class Prerequisite {
 
     private volatile boolean settled;
     final AtomicBoolean retrying = new AtomicBoolean();
+
+    /** The time at which a row first waited for its receiver to start. */
+    final AtomicLong waitingSince = new AtomicLong(Long.MAX_VALUE);
 
     /** The reason why the node could not make it; null before such a failure. */
     volatile @Nullable String postponement;

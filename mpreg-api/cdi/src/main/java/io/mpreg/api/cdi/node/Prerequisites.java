@@ -18,12 +18,14 @@ import io.mpreg.wire.name.SegmentMatcher;
 import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.EarlyDeclaration;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
@@ -46,10 +48,7 @@ public final class Prerequisites implements Receivers.Channels {
 
     private final NodeTracker node;
     private final Queue<Prerequisite> pending = new ConcurrentLinkedQueue<>();
-    private final Queue<QueueBinding> bindings = new ConcurrentLinkedQueue<>();
-
-    /** The time at which a row first waited for a receiver to start. */
-    private final AtomicLong waitingSince = new AtomicLong(Long.MAX_VALUE);
+    private final Set<QueueBinding> bindings = ConcurrentHashMap.newKeySet();
 
     Prerequisites(NodeTracker node) {
         this.node = node;
@@ -145,6 +144,8 @@ public final class Prerequisites implements Receivers.Channels {
     }
 
     private Prerequisite add(Prerequisite one) {
+        // A channel adds one for each subscriber, and the application may never send.
+        pending.removeIf(Prerequisite::isMet);
         pending.add(one);
         return one;
     }
@@ -283,6 +284,7 @@ public final class Prerequisites implements Receivers.Channels {
      * After a failure the attempts go on in the background, so that other rows are not delayed.
      */
     public Optional<MpregException> obstacle(DeferredOperation row) {
+        List<Prerequisite> missing = new ArrayList<>();
         for (Prerequisite one : of(row)) {
             if (isStalled()) {
                 retryInBackground(one);
@@ -290,18 +292,22 @@ public final class Prerequisites implements Receivers.Channels {
                 tryQuietly(one);
             }
             if (!one.isMet() && !hasWaitedTooLong(one)) {
-                return Optional.of(
-                        MpregException.of(
-                                ErrorCode.UNAVAILABLE,
-                                "the application has yet to make "
-                                        + one.description
-                                        + Objects.requireNonNullElse(one.postponement, "")));
+                missing.add(one);
             }
         }
-        if (isByTopic(row)) {
+        if (missing.isEmpty() && isByTopic(row)) {
             tryOtherGroups();
         }
-        return Optional.empty();
+        return missing.stream()
+                .findFirst()
+                .map(
+                        one ->
+                                MpregException.of(
+                                        ErrorCode.UNAVAILABLE,
+                                        "the application has yet to make "
+                                                + one.description
+                                                + Objects.requireNonNullElse(
+                                                        one.postponement, "")));
     }
 
     private void retryInBackground(Prerequisite one) {
@@ -322,7 +328,7 @@ public final class Prerequisites implements Receivers.Channels {
             return false;
         }
         long now = node.application().threads().millis();
-        if (now - waitingSince.accumulateAndGet(now, Math::min) < LONGEST_START.toMillis()) {
+        if (now - one.waitingSince.accumulateAndGet(now, Math::min) < LONGEST_START.toMillis()) {
             return false;
         }
         one.settle();
