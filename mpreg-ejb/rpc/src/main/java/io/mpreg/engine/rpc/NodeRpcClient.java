@@ -27,6 +27,7 @@ import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.engine.declaration.ApplicationOutboxes;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
@@ -38,7 +39,9 @@ import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.ProviderOptions;
+import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.SessionRpc;
+import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.engine.traffic.TrafficMeter;
@@ -327,6 +330,30 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
         return here || cluster == null
                 ? CompletableFuture.completedFuture(here)
                 : cluster.requests().cancel(requestId, context);
+    }
+
+    @Override
+    public boolean cancelBehindOutboxes(String requestId) {
+        if (cancel(requestId)) {
+            return true;
+        }
+        Optional<ApplicationOutboxes> outboxes =
+                durable.flatMap(calls -> calls.services().workflows().outboxes())
+                        .filter(all -> !all.isEmpty());
+        if (outboxes.isEmpty()) {
+            return false;
+        }
+        RpcHost host = durable().services().host();
+        Scheduler scheduler =
+                new Scheduler(host.platform().workers(), host.platform(), () -> false);
+        return answer(
+                new CancelBehindOutboxes(
+                                submitted(),
+                                outboxes.get(),
+                                scheduler,
+                                host.settings().durable().outboxWait(),
+                                requestId)
+                        .run());
     }
 
     @Override

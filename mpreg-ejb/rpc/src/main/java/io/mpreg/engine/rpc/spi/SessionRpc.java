@@ -55,6 +55,12 @@ public interface SessionRpc extends RpcClient {
     CompletableFuture<Boolean> cancelAsync(String requestId);
 
     /**
+     * Cancels a request, also if its start is in an outbox. It blocks, for seconds if the id is
+     * unknown.
+     */
+    boolean cancelBehindOutboxes(String requestId);
+
+    /**
      * Returns the result or the state of a submitted request; empty if it is unknown. It blocks.
      */
     Optional<KnownRequest> find(String requestId);
