@@ -22,6 +22,19 @@
       <groupId>io.mpreg</groupId>
       <artifactId>mpreg-api</artifactId>
     </dependency>
+    <!-- The rules of a transaction's phases also hold in the test kit. -->
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-test</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+      <version>${hibernate-ee10.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- For the application that injects the systems. -->
     <dependency>
       <groupId>io.mpreg</groupId>

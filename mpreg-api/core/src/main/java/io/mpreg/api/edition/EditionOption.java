@@ -124,6 +124,12 @@ public enum EditionOption {
     STRICT_CHECKS(false, false, false, true, true),
 
     /**
+     * A send or its commit fails if an entity would arrive without its generated id. If false, that
+     * is a warning.
+     */
+    STRICT_ENTITIES(false, false, false, false, true),
+
+    /**
      * On a secured node, only the provider's own application may call a function, unless it is
      * exported or a rule allows the call. If false, every client may. The provider's value counts.
      */

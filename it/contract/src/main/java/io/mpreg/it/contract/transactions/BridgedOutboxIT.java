@@ -5,7 +5,7 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /** The contract with the application's own copy of the API, with an outbox in H2. */
-public class BridgedOutboxIT extends TransactionContract {
+public class BridgedOutboxIT extends PhaseContract {
 
     private static final TestDatabase DATABASE = TestDatabase.h2();
 

@@ -22,7 +22,8 @@ final class Deployments {
     static final String JOIN = "mpreg.client.transactions=JOIN";
     static final String OUTBOX = "mpreg.client.outbox=" + DATA_SOURCE;
 
-    private static final String STEPS = "mpreg.client.durable-transactions=true";
+    private static final String OPTIONS =
+            "mpreg.client.durable-transactions=true\nmpreg.client.cancel-joins=true\nmpreg.client.strict-entities=true";
     static final String CONFIGURATION = "META-INF/microprofile-config.properties";
     private static final String PERSISTENCE = "META-INF/persistence.xml";
     private static final String UNIT =
@@ -82,7 +83,7 @@ final class Deployments {
                 .addPackage(Script.class.getPackage())
                 .addAsResource(new StringAsset(UNIT), PERSISTENCE)
                 .addAsResource(
-                        new StringAsset(STEPS + "\n" + String.join("\n", configuration)),
+                        new StringAsset(OPTIONS + "\n" + String.join("\n", configuration)),
                         CONFIGURATION);
     }
 

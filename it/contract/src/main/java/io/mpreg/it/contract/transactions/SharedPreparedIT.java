@@ -6,7 +6,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 
 /** The contract with shared API classes, without an outbox. */
-public class SharedPreparedIT extends TransactionContract {
+public class SharedPreparedIT extends PhaseContract {
 
     private static final TestDatabase DATABASE = TestDatabase.h2();
 

@@ -7,6 +7,7 @@ import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
  * The entry for tests. A run responds with a line of the completed steps, then a line for each
  * cause of a failure.
  */
-@WebServlet({"/run", "/meet", "/attachment"})
+@WebServlet({"/run", "/meet", "/attachment", "/phase", "/outcomes", "/sell"})
 public class ScriptServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1L;
@@ -26,7 +27,11 @@ public class ScriptServlet extends HttpServlet {
     @Inject transient Script script;
     @Inject transient AnnotatedWork annotated;
     @Inject transient EjbWork ejb;
+    @Inject transient Phases phases;
+    @Inject transient Operations operations;
+    @Inject transient Tickets tickets;
     @Resource transient UserTransaction transaction;
+    @Resource transient TransactionSynchronizationRegistry registry;
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response)
@@ -35,6 +40,12 @@ public class ScriptServlet extends HttpServlet {
         switch (request.getServletPath()) {
             case "/meet" -> script.meet();
             case "/attachment" -> response.getWriter().print(mpreg.attachment());
+            case "/phase" -> runPhase(request);
+            case "/outcomes" ->
+                    response.getWriter().print(operations.outcomes(request.getParameter("id")));
+            case "/sell" ->
+                    response.getWriter()
+                            .print(sell(request.getParameter("id"), request.getParameter("how")));
             default ->
                     response.getWriter()
                             .print(
@@ -45,9 +56,43 @@ public class ScriptServlet extends HttpServlet {
         }
     }
 
+    private void runPhase(HttpServletRequest request) throws IOException {
+        try {
+            phases.run(
+                    request.getParameter("id"),
+                    Phases.Phase.valueOf(request.getParameter("phase")),
+                    Boolean.parseBoolean(request.getParameter("commits")),
+                    Boolean.parseBoolean(request.getParameter("hasSent")),
+                    transaction,
+                    registry);
+        } catch (Exception e) {
+            throw new IOException(e);
+        }
+    }
+
+    private String sell(String id, String how) {
+        try {
+            Ticket ticket = tickets.sell(id, how);
+            return ticket.getId() + " " + ticket.getSeats().get(0).getId();
+        } catch (Exception e) {
+            // WildFly throws the checked failure of the commit.
+            return causes(e);
+        }
+    }
+
+    private static String causes(Throwable failure) {
+        StringBuilder causes = new StringBuilder();
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            causes.append(cause).append('\n');
+            // WildFly reports the cause of a failed commit as suppressed.
+            Stream.of(cause.getSuppressed()).forEach(one -> causes.append(one).append('\n'));
+        }
+        return causes.toString();
+    }
+
     private String run(String by, String id, String steps) {
         List<String> completed = new ArrayList<>();
-        StringBuilder causes = new StringBuilder();
+        String causes = "";
         try {
             switch (by) {
                 case "annotation" -> annotated.run(id, steps, completed);
@@ -58,11 +103,7 @@ public class ScriptServlet extends HttpServlet {
                 default -> throw new IllegalArgumentException("unknown demarcation " + by);
             }
         } catch (Exception e) {
-            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-                causes.append(cause).append('\n');
-                // WildFly reports the cause of a failed commit as suppressed.
-                Stream.of(cause.getSuppressed()).forEach(one -> causes.append(one).append('\n'));
-            }
+            causes = causes(e);
         }
         return String.join(" ", completed) + "\n" + causes;
     }

@@ -30,6 +30,7 @@ import java.io.NotSerializableException;
 import java.io.Serializable;
 import java.lang.annotation.Annotation;
 import java.time.Clock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The injected client. Every operation goes to the current node. */
@@ -178,6 +179,11 @@ public final class InjectedClient implements MpregClient, Serializable {
     /** Returns a client that finds its application again after passivation. */
     public MpregClient passivatedWith(BeanManager manager) {
         return with(joining.mode(), manager);
+    }
+
+    /** Tells a sender whose topic needs an id that the transaction has yet to generate. */
+    public void requireIds(Object value, Supplier<String> topic) {
+        joining.transactions().requireIds(value, topic);
     }
 
     /** Returns the clock of the application's host. */

@@ -139,8 +139,9 @@ final class InjectedQueues implements QueueClient {
         // A send to an outbox may find no node that checks it.
         NeverDue.checkOwnTimes(queue, message, node.application().settings().edition());
         node.startup().sendsTo(queue);
-        return joining.joins(message.transactions())
-                ? joining.defer(operations -> operations.send(queue, message)).receipt()
+        return joining.joins(message.transactions(), message.payload())
+                ? joining.defer(message.payload(), operations -> operations.send(queue, message))
+                        .receipt()
                 : node.early()
                         .send(
                                 queue,
@@ -156,7 +157,7 @@ final class InjectedQueues implements QueueClient {
     @Override
     public CompletionStage<SendReceipt> sendAsync(String queue, QueueMessage message) {
         node.startup().sendsTo(queue);
-        return joining.joins(message.transactions())
+        return joining.joins(message.transactions(), message.payload())
                 ? joining.completed(() -> send(queue, message))
                 : joining.async(
                         queue,
@@ -176,6 +177,7 @@ final class InjectedQueues implements QueueClient {
         return sendVia(
                 topic,
                 Optional.empty(),
+                payload,
                 operations ->
                         operations
                                 .sendVia(topic, QueueMessage.of(payload), SendStrategy.FANOUT_ALL)
@@ -188,6 +190,7 @@ final class InjectedQueues implements QueueClient {
         return sendVia(
                 topic,
                 message.transactions(),
+                message.payload(),
                 operations -> operations.sendVia(topic, message, strategy),
                 () -> queues().sendVia(topic, message, strategy));
     }
@@ -195,11 +198,12 @@ final class InjectedQueues implements QueueClient {
     private RoutedReceipt sendVia(
             String topic,
             Optional<TransactionMode> mode,
+            @Nullable Object payload,
             Function<DeferredOperations, DeferredOperation.SendVia> later,
             Supplier<RoutedReceipt> now) {
         node.startup().sends(StartupHold.TOPICS);
-        return joining.joins(mode)
-                ? joining.defer(later).receipt()
+        return joining.joins(mode, payload)
+                ? joining.defer(payload, later).receipt()
                 : node.early()
                         .route(
                                 topic,
@@ -210,7 +214,7 @@ final class InjectedQueues implements QueueClient {
     @Override
     public CompletionStage<RoutedReceipt> sendViaAsync(
             String topic, QueueMessage message, SendStrategy strategy) {
-        return joining.joins(message.transactions())
+        return joining.joins(message.transactions(), message.payload())
                 ? joining.completed(() -> sendVia(topic, message, strategy))
                 : joining.async(
                         EarlyDeclarer.TOPICS,

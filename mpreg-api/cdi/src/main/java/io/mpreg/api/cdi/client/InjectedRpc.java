@@ -137,8 +137,9 @@ final class InjectedRpc implements RpcClient, FlowHost {
     @Override
     public String submit(RpcRequest request) {
         noteStart(request);
-        if (joining.joins(request.transactions())) {
-            return joining.defer(operations -> listening(operations.call(request), request))
+        if (joining.joins(request.transactions(), request)) {
+            return joining.defer(
+                            request, operations -> listening(operations.call(request), request))
                     .requestId();
         }
         // Only a node that has joined can tell a repetition.
@@ -196,7 +197,7 @@ final class InjectedRpc implements RpcClient, FlowHost {
 
     private boolean send(
             String requestId, String signal, @Nullable Object payload, Optional<String> id) {
-        if (!joining.joins(Optional.empty())) {
+        if (!joining.joins(Optional.empty(), payload)) {
             return id.isPresent()
                     ? rpc().signal(requestId, signal, payload, id.get())
                     : rpc().signal(requestId, signal, payload);
@@ -209,7 +210,7 @@ final class InjectedRpc implements RpcClient, FlowHost {
     @Override
     public CompletionStage<String> submitAsync(RpcRequest request) {
         noteStart(request);
-        return joining.joins(request.transactions())
+        return joining.joins(request.transactions(), request)
                 ? joining.completed(() -> submit(request))
                 : joining.async(
                         EarlyDeclarer.TOPICS,

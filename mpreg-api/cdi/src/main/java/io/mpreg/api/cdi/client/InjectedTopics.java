@@ -48,8 +48,11 @@ public final class InjectedTopics implements TopicClient {
     @Override
     public PublishReceipt publish(Publication publication) {
         node.startup().sends(StartupHold.TOPICS);
-        return joining.joins(publication.transactions())
-                ? joining.defer(operations -> operations.publish(publication)).receipt()
+        return joining.joins(publication.transactions(), publication.payload())
+                ? joining.defer(
+                                publication.payload(),
+                                operations -> operations.publish(publication))
+                        .receipt()
                 : publishNow(publication);
     }
 
@@ -68,7 +71,7 @@ public final class InjectedTopics implements TopicClient {
 
     @Override
     public CompletionStage<PublishReceipt> publishAsync(Publication publication) {
-        return joining.joins(publication.transactions())
+        return joining.joins(publication.transactions(), publication.payload())
                 ? joining.completed(() -> publish(publication))
                 : joining.async(
                         EarlyDeclarer.TOPICS,
@@ -78,7 +81,7 @@ public final class InjectedTopics implements TopicClient {
 
     @Override
     public void publishUnconfirmed(Publication publication) {
-        if (joining.joins(publication.transactions())) {
+        if (joining.joins(publication.transactions(), publication.payload())) {
             TopicClient.super.publishUnconfirmed(publication);
         } else {
             topics(publication).publishUnconfirmed(publication);

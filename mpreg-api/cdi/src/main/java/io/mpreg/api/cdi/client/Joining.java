@@ -26,12 +26,25 @@ record Joining(ApplicationTransactions transactions, @Nullable TransactionMode m
         return transactions.joins(option.orElse(mode));
     }
 
+    /**
+     * Works like {@link #joins(Optional)}, and checks the payload or request of an operation that
+     * does not wait.
+     */
+    boolean joins(Optional<TransactionMode> option, @Nullable Object content) {
+        boolean joins = joins(option);
+        if (!joins) {
+            transactions.requireIds(content);
+        }
+        return joins;
+    }
+
     Optional<CacheWork> cacheWork() {
         return transactions.cacheWork(mode);
     }
 
-    <T extends DeferredOperation> T defer(Function<DeferredOperations, T> create) {
-        return transactions.defer(create);
+    <T extends DeferredOperation> T defer(
+            @Nullable Object content, Function<DeferredOperations, T> create) {
+        return transactions.defer(content, create);
     }
 
     /**

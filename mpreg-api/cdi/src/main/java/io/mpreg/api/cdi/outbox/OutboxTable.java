@@ -157,7 +157,7 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
     static MpregException noKeys() {
         return MpregException.of(
                 ErrorCode.BAD_CONFIGURATION,
-                "the outbox's driver returns no generated keys, which a send within @Retry needs; set mpreg.client.retry-withdraws=false");
+                "the outbox's driver returns no generated keys, which a send needs within @Retry or before its entity has an id; set mpreg.client.retry-withdraws=false, or flush before the send");
     }
 
     /**

@@ -55,23 +55,22 @@ public final class TransactionRows {
                 });
     }
 
-    /** Returns whether the driver is known to tell the keys that {@link #addRemovable} needs. */
+    /** Returns whether the driver is known to tell the keys that {@link #addChangeable} needs. */
     public boolean hasKeys() {
         return database.dialect().createsTables();
     }
 
-    /** Works like {@link #add}, and returns the action that deletes the row in that transaction. */
-    public Runnable addRemovable(DeferredOperation operation) {
+    /** Works like {@link #add}, and returns the row. */
+    public ChangeableRow addChangeable(DeferredOperation operation) {
         outbox.check(caller, operation);
-        long key =
+        return new ChangeableRow(
+                database,
+                table,
+                memory,
+                copies,
+                caller,
                 database.joined(connection -> insertWithCopy(connection, operation))
-                        .orElseThrow(OutboxTable::noKeys)
-                        .sequence();
-        return () -> {
-            database.joined(
-                    connection -> table.delete(connection, database.dialect(), List.of(key)));
-            memory.remove(key);
-        };
+                        .orElseThrow(OutboxTable::noKeys));
     }
 
     private Optional<Head> insertWithCopy(Connection connection, DeferredOperation operation)

@@ -51,6 +51,9 @@ public record InjectedSender<T>(
     }
 
     private Publication publication(T value) {
+        if (target.hasParts()) {
+            client.requireIds(value, () -> target.nameFor(value, client.edition()));
+        }
         CopyOptions copies =
                 delay.isZero()
                         ? CopyOptions.NONE

@@ -48,6 +48,11 @@ public final class SenderTarget implements Serializable {
         return topic;
     }
 
+    /** Returns whether the name has parts of the value. */
+    boolean hasParts() {
+        return name.contains("{");
+    }
+
     String nameFor(Object value, Edition edition) {
         return topic ? expression.name(new Object[] {value}, this::toString, edition) : name;
     }

@@ -4,13 +4,16 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.config.TransactionSettings;
+import io.mpreg.api.cdi.entity.PayloadTemplate;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.outbox.JdbcOutbox;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.CleanCall;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.ThreadTransaction;
@@ -31,7 +34,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +72,7 @@ public final class ApplicationTransactions {
     private record Parts(
             Optional<TransactionMode> mode,
             DeferredOperations operations,
+            EntityIds ids,
             Optional<JdbcOutbox> outbox) {}
 
     private Parts parts() {
@@ -86,6 +92,11 @@ public final class ApplicationTransactions {
                 new Parts(
                         settings.mode(),
                         new DeferredOperations(application.codec(), clock),
+                        new EntityIds(
+                                application
+                                        .settings()
+                                        .edition()
+                                        .has(EditionOption.STRICT_ENTITIES)),
                         settings.outbox()
                                 .map(name -> new JdbcOutbox(name, node, clock, this::tryOut)));
         return Objects.requireNonNullElse(parts.compareAndExchange(null, made), made);
@@ -244,26 +255,73 @@ public final class ApplicationTransactions {
         }
     }
 
-    /** Adds an operation to the caller's transaction, after {@link #joins} has returned true. */
-    public <T extends DeferredOperation> T defer(Function<DeferredOperations, T> create) {
+    /**
+     * Adds an operation to the caller's transaction, after {@link #joins} has returned true.
+     *
+     * @param content its payload or request, before the encoding
+     */
+    public <T extends DeferredOperation> T defer(
+            @Nullable Object content, Function<DeferredOperations, T> create) {
         Jta service = Objects.requireNonNull(jta);
         T operation = create.apply(parts().operations());
         Identity caller = node.actor();
         JoinedWork work =
                 service.work(
                         List.of(this, caller), JoinedWork.class, () -> newWork(service, caller));
+        EntityIds ids = parts().ids();
+        Optional<PayloadTemplate> template =
+                ids.template(service, content, operation.payload(), () -> encode(content));
         // The database keeps what a failed try has written, so its invalidations stay too.
-        if (withdraws() && !(operation instanceof DeferredOperation.Invalidate)) {
-            tries.note(work.addWithdrawable(operation));
-            if (operation instanceof DeferredOperation.Call call) {
-                openStarts().add(call, work, () -> false);
+        boolean inTry = withdraws() && !(operation instanceof DeferredOperation.Invalidate);
+        BooleanSupplier move = () -> false;
+        if (inTry
+                || template.isPresent()
+                || (operation instanceof DeferredOperation.Call && work.allowsChanges())) {
+            JoinedWork.Entry entry = work.addChangeable(operation, template.isPresent());
+            Runnable forget =
+                    template.map(gaps -> ids.finishLater(service, gaps, entry)).orElse(() -> {});
+            BooleanSupplier withdrawal =
+                    () -> {
+                        forget.run();
+                        return entry.withdraw();
+                    };
+            if (inTry) {
+                tries.note(withdrawal);
+            } else {
+                move = () -> entry.isWithdrawable() && withdrawal.getAsBoolean();
             }
-        } else if (operation instanceof DeferredOperation.Call call) {
-            openStarts().add(call, work, work.addMovable(call));
         } else {
             work.add(operation);
         }
+        if (operation instanceof DeferredOperation.Call call) {
+            openStarts().add(call, work, move);
+        }
         return operation;
+    }
+
+    private Payload encode(@Nullable Object content) {
+        return content instanceof RpcRequest request
+                ? parts().operations().call(request).payload()
+                : application().codec().encode(content);
+    }
+
+    /**
+     * Tells a sender whose payload or request leaves at once, before its transaction has generated
+     * the id of an entity in it.
+     */
+    public void requireIds(@Nullable Object content) {
+        if (isInTransaction()) {
+            parts().ids().requireAssigned(content, () -> encode(content), "it is sent at once");
+        }
+    }
+
+    /**
+     * Tells a sender whose topic has the id of an entity that its transaction has yet to generate.
+     */
+    public void requireIds(Object value, Supplier<String> topic) {
+        if (isInTransaction()) {
+            parts().ids().requireAssigned(value, topic, "it is a part of the topic");
+        }
     }
 
     /** Adds a cancellation to the caller's transaction, which must be active. */
@@ -272,6 +330,7 @@ public final class ApplicationTransactions {
         Runnable add =
                 () ->
                         defer(
+                                null,
                                 operations ->
                                         operations.call(WorkflowFunctions.cancellation(workflow)));
         if (service.isDoomed() || withdraws()) {
@@ -341,7 +400,7 @@ public final class ApplicationTransactions {
      */
     public void deferInvalidation(String region, DeferredOperation.Scope scope, String selector) {
         if (!Objects.requireNonNull(jta).isDoomed()) {
-            defer(operations -> operations.invalidate(region, scope, selector));
+            defer(null, operations -> operations.invalidate(region, scope, selector));
             Objects.requireNonNull(jta)
                     .findWork(this, CacheWork.class)
                     .ifPresent(work -> work.invalidated(region));

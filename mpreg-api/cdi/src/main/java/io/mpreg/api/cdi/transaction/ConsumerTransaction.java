@@ -272,7 +272,7 @@ public final class ConsumerTransaction {
     }
 
     private void publish(Publication publication) {
-        transactions.defer(operations -> operations.publish(publication));
+        transactions.defer(null, operations -> operations.publish(publication));
     }
 
     /** Returns the transactions of the method's calls as a step. */

@@ -1,7 +1,8 @@
 package io.mpreg.api.cdi.transaction;
 
+import io.mpreg.api.Payload;
 import io.mpreg.api.transaction.DeferredOperation;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
 
 /** The operations of one JTA transaction, which its end releases or drops. */
 interface JoinedWork extends TransactionEnd {
@@ -10,16 +11,32 @@ interface JoinedWork extends TransactionEnd {
     void add(DeferredOperation operation);
 
     /**
-     * Adds an operation, and returns the action that takes it out again. That action returns false
-     * after the transaction's end. If it throws, it has marked the transaction for rollback.
+     * Adds an operation that may still change.
+     *
+     * @param unfinished whether {@link Entry#finish} will follow
      */
-    BooleanSupplier addWithdrawable(DeferredOperation operation);
+    Entry addChangeable(DeferredOperation operation, boolean unfinished);
 
-    /**
-     * Adds an operation, and returns the action that takes it out again if that is still possible,
-     * and tells whether it was.
-     */
-    BooleanSupplier addMovable(DeferredOperation operation);
+    /** Returns false if {@link #addChangeable} may fail for the database's driver. */
+    boolean allowsChanges();
+
+    /** An operation within the work. */
+    interface Entry {
+        /** Returns false once the node has the operation. */
+        boolean isWithdrawable();
+
+        /**
+         * Takes the operation out again, and returns false after the transaction's end. If it
+         * throws, it has marked the transaction for rollback.
+         */
+        boolean withdraw();
+
+        /**
+         * Gives the operation its final payload, if that differs. Returns false if the node has it
+         * already.
+         */
+        boolean finish(Optional<Payload> payload);
+    }
 
     /** Makes the operations durable. An exception rolls the transaction back. */
     void beforeCommit();

@@ -50,8 +50,19 @@ final class Jta implements ThreadTransaction {
     @Override
     public boolean inTransaction() {
         int status = registry.getTransactionStatus();
-        // WildFly keeps the transaction on the thread while it calls AFTER_SUCCESS observers.
-        return status != Status.STATUS_NO_TRANSACTION && status != Status.STATUS_COMMITTED;
+        // WildFly keeps the transaction on the thread while it calls the observers of its end.
+        return status != Status.STATUS_NO_TRANSACTION
+                && status != Status.STATUS_COMMITTED
+                && !(status == Status.STATUS_ROLLEDBACK && isAfterCompletion());
+    }
+
+    /* A transaction that has timed out has the same status, while its method still counts on it. */
+    private static boolean isAfterCompletion() {
+        return StackWalker.getInstance()
+                .walk(
+                        frames ->
+                                frames.anyMatch(
+                                        frame -> frame.getMethodName().equals("afterCompletion")));
     }
 
     /** Returns whether the transaction can no longer commit. */
@@ -97,6 +108,25 @@ final class Jta implements ThreadTransaction {
     /** Returns the work that an owner has in the transaction, if it has any. */
     <T> Optional<T> findWork(Object owner, Class<T> type) {
         return Optional.ofNullable(registry.getResource(owner)).map(type::cast);
+    }
+
+    /**
+     * Runs a task before the commit, after those that are registered so far. Its exception rolls
+     * back.
+     */
+    void beforeCompletion(Runnable task) {
+        registry.registerInterposedSynchronization(
+                new Synchronization() {
+                    @Override
+                    public void beforeCompletion() {
+                        if (!isDoomed()) {
+                            task.run();
+                        }
+                    }
+
+                    @Override
+                    public void afterCompletion(int status) {}
+                });
     }
 
     /** Returns the guard of the transaction under a key. */

@@ -1,12 +1,14 @@
 package io.mpreg.api.cdi.transaction;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.cdi.outbox.ChangeableRow;
 import io.mpreg.api.cdi.outbox.TransactionRows;
 import io.mpreg.api.spi.Outage;
 import io.mpreg.api.transaction.DeferredOperation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
 
 /** The operations of a transaction as rows of the outbox. */
 final class OutboxWork implements JoinedWork {
@@ -40,22 +42,39 @@ final class OutboxWork implements JoinedWork {
     }
 
     @Override
-    public BooleanSupplier addWithdrawable(DeferredOperation operation) {
+    public Entry addChangeable(DeferredOperation operation, boolean unfinished) {
+        ChangeableRow row;
         try {
-            Runnable removal = rows.addRemovable(operation);
-            return () -> withdraw(removal);
+            row = rows.addChangeable(operation);
         } catch (MpregException e) {
             throw failed(e);
         }
+        return new Entry() {
+            @Override
+            public boolean isWithdrawable() {
+                return true;
+            }
+
+            @Override
+            public boolean withdraw() {
+                return change(row::delete);
+            }
+
+            @Override
+            public boolean finish(Optional<Payload> payload) {
+                return payload.isEmpty()
+                        || change(
+                                () ->
+                                        row.rewrite(
+                                                DeferredOperation.of(
+                                                        operation.fields(), payload.get())));
+            }
+        };
     }
 
     @Override
-    public BooleanSupplier addMovable(DeferredOperation operation) {
-        if (rows.hasKeys()) {
-            return addWithdrawable(operation);
-        }
-        add(operation);
-        return () -> false;
+    public boolean allowsChanges() {
+        return rows.hasKeys();
     }
 
     private MpregException failed(MpregException failure) {
@@ -66,12 +85,12 @@ final class OutboxWork implements JoinedWork {
         return failure;
     }
 
-    private boolean withdraw(Runnable removal) {
+    private boolean change(Runnable statement) {
         if (ended) {
             return false;
         }
         try {
-            removal.run();
+            statement.run();
             return true;
         } catch (MpregException e) {
             markForRollback.run();

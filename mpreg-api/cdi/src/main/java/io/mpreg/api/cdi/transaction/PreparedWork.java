@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.transaction;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.edition.EditionOption;
@@ -11,8 +12,12 @@ import io.mpreg.api.transaction.CommitTimes;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.EarlyOperations;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +31,16 @@ final class PreparedWork implements JoinedWork {
     private static final int MAX_OPERATIONS = 200;
     private static final int MAX_BYTES = 256 * 1024;
 
+    /** The bound of the operations that wait for an unfinished one. */
+    private static final int MAX_HELD_BYTES = 64 << 20;
+
     private final Ulid id;
     private final Identity caller;
     private final NodeTracker node;
     private final OutcomeReports reports;
     private final Runnable markForRollback;
-    private final List<DeferredOperation> collected = new ArrayList<>();
+    private final Map<Ulid, DeferredOperation> collected = new LinkedHashMap<>();
+    private final Set<Ulid> unfinished = new HashSet<>();
     private long bytes;
     private boolean committing;
 
@@ -57,22 +66,36 @@ final class PreparedWork implements JoinedWork {
     }
 
     @Override
-    public void add(DeferredOperation given) {
+    public void add(DeferredOperation operation) {
+        collect(operation);
+        prepareIfCommitting();
+    }
+
+    private void collect(DeferredOperation given) {
         DeferredOperation operation =
                 node.early().checked(given, node.clientOf(caller).transactions());
         if (EarlyOperations.isMarked(operation)) {
             early = true;
         }
         int size = operation.toBytes().length;
+        if (unfinished.isEmpty()
+                ? collected.size() >= MAX_OPERATIONS || bytes + size > MAX_BYTES
+                : bytes + size > MAX_HELD_BYTES) {
+            prepareOrRollBack();
+        }
+        collected.put(operation.id(), operation);
+        bytes += size;
+    }
+
+    private void prepareIfCommitting() {
+        if (committing && unfinished.isEmpty()) {
+            prepareOrRollBack();
+        }
+    }
+
+    private void prepareOrRollBack() {
         try {
-            if (collected.size() == MAX_OPERATIONS || bytes + size > MAX_BYTES) {
-                prepare();
-            }
-            collected.add(operation);
-            bytes += size;
-            if (committing) {
-                prepare();
-            }
+            prepare();
         } catch (MpregException e) {
             // The node may hold some of the operations.
             markForRollback.run();
@@ -81,49 +104,93 @@ final class PreparedWork implements JoinedWork {
     }
 
     @Override
-    public BooleanSupplier addWithdrawable(DeferredOperation operation) {
-        add(operation);
-        return () -> withdraw(operation);
-    }
-
-    private boolean withdraw(DeferredOperation operation) {
-        if (ended) {
-            return false;
+    public Entry addChangeable(DeferredOperation operation, boolean isUnfinished) {
+        collect(operation);
+        if (isUnfinished) {
+            unfinished.add(operation.id());
         }
-        if (!remove(operation)) {
-            markForRollback.run();
-            throw MpregException.of(
-                    ErrorCode.CONFLICT,
-                    "the transaction is so large that the node has its messages already; use an outbox, or send outside of @Retry");
-        }
-        return true;
+        prepareIfCommitting();
+        return new Collected(operation.id());
     }
 
     @Override
-    public BooleanSupplier addMovable(DeferredOperation operation) {
-        add(operation);
-        return () -> remove(operation);
+    public boolean allowsChanges() {
+        return true;
     }
 
-    private boolean remove(DeferredOperation operation) {
-        int place =
-                collected.stream().map(DeferredOperation::id).toList().lastIndexOf(operation.id());
-        if (place >= 0) {
-            bytes -= collected.remove(place).toBytes().length;
+    private final class Collected implements Entry {
+        private final Ulid key;
+
+        Collected(Ulid key) {
+            this.key = key;
         }
-        return place >= 0;
+
+        @Override
+        public boolean isWithdrawable() {
+            return collected.containsKey(key);
+        }
+
+        @Override
+        public boolean withdraw() {
+            if (ended) {
+                return false;
+            }
+            DeferredOperation gone = collected.remove(key);
+            if (gone == null) {
+                markForRollback.run();
+                throw MpregException.of(
+                        ErrorCode.CONFLICT,
+                        "the transaction is so large that the node has its messages already; use an outbox, or send outside of @Retry");
+            }
+            bytes -= gone.toBytes().length;
+            unfinished.remove(key);
+            prepareIfCommitting();
+            return true;
+        }
+
+        @Override
+        public boolean finish(Optional<Payload> payload) {
+            if (!unfinished.remove(key)) {
+                return payload.isEmpty();
+            }
+            payload.ifPresent(
+                    last ->
+                            collected.computeIfPresent(
+                                    key,
+                                    (same, draft) -> DeferredOperation.of(draft.fields(), last)));
+            prepareIfCommitting();
+            return true;
+        }
     }
 
     @Override
     public void beforeCommit() {
         committing = true;
-        prepare();
+        if (unfinished.isEmpty()) {
+            prepare();
+        }
     }
 
+    /** Prepares the collected operations, in parts within the bounds. */
     private void prepare() {
-        if (collected.isEmpty()) {
-            return;
+        unfinished.clear();
+        while (!collected.isEmpty()) {
+            List<DeferredOperation> part = new ArrayList<>();
+            long size = 0;
+            for (DeferredOperation next : collected.values()) {
+                size += next.payload().size();
+                if (!part.isEmpty() && (part.size() == MAX_OPERATIONS || size > MAX_BYTES)) {
+                    break;
+                }
+                part.add(next);
+            }
+            prepare(part);
+            part.forEach(prepared -> collected.remove(prepared.id()));
         }
+        bytes = 0;
+    }
+
+    private void prepare(List<DeferredOperation> part) {
         MpregClient client = node.clientOf(caller);
         if (holder == null) {
             holder = client.node().node();
@@ -136,8 +203,8 @@ final class PreparedWork implements JoinedWork {
                                             .settings()
                                             .edition()
                                             .has(EditionOption.TIMES_FROM_SEND)
-                                    ? List.copyOf(collected)
-                                    : collected.stream().map(CommitTimes::mark).toList());
+                                    ? part
+                                    : part.stream().map(CommitTimes::mark).toList());
             requireHolder(client.node().node());
         } finally {
             // A time-out's rollback may have overtaken the request.
@@ -145,8 +212,6 @@ final class PreparedWork implements JoinedWork {
                 reports.report(id, caller, Outcome.ROLLED_BACK, split);
             }
         }
-        collected.clear();
-        bytes = 0;
     }
 
     /** Fails after a failover, because one commit cannot cover parts on two nodes. */
