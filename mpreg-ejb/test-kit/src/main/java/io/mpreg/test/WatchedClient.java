@@ -12,6 +12,7 @@ import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.workflow.WorkflowClient;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.OutboxBacklog;
+import io.mpreg.wire.transaction.RelayClient;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -39,7 +40,8 @@ record WatchedClient(Object target, HandlerWatch watch) implements InvocationHan
                                 EarlyDeclarer.class,
                                 FlowHost.class,
                                 MonitorReport.Receiver.class,
-                                OutboxBacklog.Receiver.class)
+                                OutboxBacklog.Receiver.class,
+                                RelayClient.class)
                         .filter(one -> one.isInstance(target))
                         .toArray(Class<?>[]::new);
         return type.cast(

@@ -66,7 +66,7 @@ class TransactionCrashTest {
      * Runs the steps until the disk crashes, restarts the node, and returns the number of confirmed
      * steps.
      */
-    private static int crash(CrashableNode node, int after, int seed, Runnable... steps) {
+    static int crash(CrashableNode node, int after, int seed, Runnable... steps) {
         node.disk.crashAfter(after);
         int confirmed = 0;
         try {

@@ -19,21 +19,26 @@ import io.mpreg.wire.queue.NeverDue;
 import io.mpreg.wire.transaction.BranchForms;
 import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.OutboxOrder;
+import io.mpreg.wire.transaction.RelayClient;
+import io.mpreg.wire.transaction.RowDelivery;
 import io.mpreg.wire.transaction.TransactionForms;
 import io.mpreg.wire.transaction.TransactionForms.Check;
 import io.mpreg.wire.transaction.TransactionForms.Contents;
 import io.mpreg.wire.transaction.TransactionForms.Lookup;
 import io.mpreg.wire.transaction.TransactionForms.Preparation;
+import io.mpreg.wire.transaction.TransactionForms.Refused;
+import io.mpreg.wire.transaction.TransactionForms.Relay;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Transactions over a connection. A long list of operations takes several requests. */
-public final class RemoteTransactions implements TransactionClient {
+public final class RemoteTransactions implements TransactionClient, RelayClient {
     /** The size of the operations in one request, unless it has only one. */
     static final int REQUEST_BYTES = 60 << 10;
 
@@ -97,26 +102,45 @@ public final class RemoteTransactions implements TransactionClient {
 
     @Override
     public Map<Ulid, MpregException> deliver(List<? extends DeferredOperation> operations) {
+        return deliver(operations, part -> call(TransactionForms.DELIVER, List.of(), part));
+    }
+
+    @Override
+    public Map<Ulid, MpregException> relay(RowDelivery delivery) {
+        return deliver(
+                delivery.operations(),
+                part -> {
+                    List<Ulid> ids = part.stream().map(one -> one.operation.id()).toList();
+                    return call(TransactionForms.RELAY, Relay.without(delivery, ids), part);
+                });
+    }
+
+    private Map<Ulid, MpregException> deliver(
+            List<? extends DeferredOperation> operations,
+            Function<List<Encoded>, List<Refused>> request) {
         Map<Ulid, MpregException> refused = new LinkedHashMap<>();
         OutboxOrder order = new OutboxOrder();
         inRequests(
                 operations,
                 one -> waits(one, order, refused),
-                part -> deliver(part, order, refused));
+                part -> deliver(part, request, order, refused));
         return refused;
     }
 
     private static boolean waits(
             DeferredOperation operation, OutboxOrder order, Map<Ulid, MpregException> refused) {
         Optional<MpregException> earlier = order.holdBack(operation);
-        earlier.ifPresent(refusal -> refused.put(operation.id(), refusal));
+        earlier.ifPresent(refusal -> refused.put(operation.id(), RowDelivery.behind(refusal)));
         return earlier.isPresent();
     }
 
-    private void deliver(List<Encoded> part, OutboxOrder order, Map<Ulid, MpregException> refused) {
+    private void deliver(
+            List<Encoded> part,
+            Function<List<Encoded>, List<Refused>> request,
+            OutboxOrder order,
+            Map<Ulid, MpregException> refused) {
         try {
-            call(TransactionForms.DELIVER, List.of(), part)
-                    .forEach(one -> refused.put(one.operation(), one.error()));
+            request.apply(part).forEach(one -> refused.put(one.operation(), one.error()));
         } catch (MpregRequestException e) {
             if ("op".equals(e.details().get("field"))) {
                 throw e;
@@ -127,7 +151,7 @@ public final class RemoteTransactions implements TransactionClient {
             } else {
                 for (Encoded one : part) {
                     if (!waits(one.operation, order, refused)) {
-                        deliver(List.of(one), order, refused);
+                        deliver(List.of(one), request, order, refused);
                     }
                 }
             }

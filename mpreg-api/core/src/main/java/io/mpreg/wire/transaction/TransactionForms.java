@@ -17,7 +17,10 @@ import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.form.Operation;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The operations of transactions. */
 public final class TransactionForms {
@@ -34,6 +37,35 @@ public final class TransactionForms {
      * @param strict true to refuse a message that would be deleted before it is due
      */
     public record Check(List<DeferredOperation> operations, boolean strict) {}
+
+    /** The queue that a strategy has chosen for an operation. */
+    public record Choice(Ulid operation, int choice) {}
+
+    /** A {@link RowDelivery} as a request. */
+    public record Relay(
+            String stamp,
+            List<DeferredOperation> operations,
+            List<Choice> choices,
+            boolean takenOver) {
+
+        /** Returns the request for some operations of a delivery, which the caller adds. */
+        public static Relay without(RowDelivery delivery, List<Ulid> operations) {
+            List<Choice> choices = new ArrayList<>();
+            for (Ulid id : operations) {
+                Integer choice = delivery.choices().get(id);
+                if (choice != null) {
+                    choices.add(new Choice(id, choice));
+                }
+            }
+            return new Relay(delivery.stamp().text(), List.of(), choices, delivery.takenOver());
+        }
+
+        public RowDelivery delivery() {
+            Map<Ulid, Integer> chosen = new HashMap<>();
+            choices.forEach(one -> chosen.put(one.operation, one.choice));
+            return new RowDelivery(DeliveryStamp.parse(stamp), operations, chosen, takenOver);
+        }
+    }
 
     /** A request for the operations of a transaction, from a position on. */
     public record Lookup(Ulid transaction, int offset) {}
@@ -81,15 +113,27 @@ public final class TransactionForms {
     public static final Operation<Ulid, Boolean> ROLLBACK =
             Operation.of("transaction.rollback", ULID.in("transaction"), FLAG.in("found"));
 
+    private static final Form<List<Refused>> REFUSED =
+            Form.builder(Refused.class)
+                    .inline("error", ErrorForms.ERROR)
+                    .build()
+                    .list()
+                    .in("refused");
+
     public static final Operation<List<DeferredOperation>, List<Refused>> DELIVER =
+            Operation.of("transaction.deliver", OPERATIONS.in("operations"), REFUSED);
+
+    public static final Operation<Relay, List<Refused>> RELAY =
             Operation.of(
-                    "transaction.deliver",
-                    OPERATIONS.in("operations"),
-                    Form.builder(Refused.class)
-                            .inline("error", ErrorForms.ERROR)
-                            .build()
-                            .list()
-                            .in("refused"));
+                    "transaction.relay",
+                    Form.builder(Relay.class)
+                            .as("operations", OPERATIONS)
+                            .as(
+                                    "choices",
+                                    Form.builder(Choice.class).build().list().orElse(List.of()))
+                            .omitPreset("takenOver")
+                            .build(),
+                    REFUSED);
 
     public static final Operation<Integer, List<UndecidedTransaction>> LIST =
             Operation.of(

@@ -72,6 +72,11 @@ record SystemTargets(DeferredPublications topics, CacheEngine cache, RpcEngine r
     }
 
     @Override
+    public boolean isExported(ClientContext context, Publication publication) {
+        return topics.isExported(context, publication);
+    }
+
+    @Override
     public QueueMessage copy(String queue, Publication publication) {
         return topics.copy(queue, publication);
     }

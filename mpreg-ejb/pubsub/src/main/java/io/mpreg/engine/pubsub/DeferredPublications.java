@@ -45,6 +45,11 @@ public final class DeferredPublications {
         guaranteed.checkEarly(context, publication);
     }
 
+    /** See {@link GuaranteedPublisher#isExported}. */
+    public boolean isExported(ClientContext context, Publication publication) {
+        return guaranteed.isExported(context, publication);
+    }
+
     /** Returns the message that a queue gets for a publication that has its id. */
     public QueueMessage copy(String queue, Publication publication) {
         return PublicationProgress.isName(queue)

@@ -39,6 +39,7 @@ import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.QueueHolds;
 import io.mpreg.engine.registry.spi.SharedRegistry;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -403,6 +404,11 @@ final class ClusterPlacement implements QueuePlacement {
     @Override
     public <T> T await(CompletableFuture<T> outcome, long storeTimeoutMs) {
         return cluster.context.await(outcome);
+    }
+
+    @Override
+    public void awaitDone(CompletableFuture<?> work, Duration limit) {
+        cluster.context.awaitDone(work, limit);
     }
 
     @Override

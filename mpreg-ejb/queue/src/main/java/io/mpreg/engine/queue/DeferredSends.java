@@ -11,6 +11,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.cluster.send.ParkedSends;
 import io.mpreg.engine.queue.cluster.send.Parking;
@@ -29,6 +30,7 @@ import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.queue.NeverDue;
+import io.mpreg.wire.transaction.DeliveryStamp;
 import io.mpreg.wire.transaction.TimeLeft;
 import java.lang.System.Logger;
 import java.util.HashMap;
@@ -67,12 +69,36 @@ public final class DeferredSends {
     private final AtomicSends atomic;
     private final ExportedSends exported;
 
+    /** False if a reservation takes room only in the queue itself, and only on this node. */
+    private final boolean parks;
+
     DeferredSends(QueuePlacement placement, TopicSender topics, ExportedSends exported) {
+        this(placement, topics, exported, true);
+    }
+
+    private DeferredSends(
+            QueuePlacement placement, TopicSender topics, ExportedSends exported, boolean parks) {
+        this.parks = parks;
         this.placement = placement;
         this.shared = placement.served().shared();
         this.topics = topics;
         this.atomic = new AtomicSends(shared);
         this.exported = exported;
+    }
+
+    /** Returns these queues for reservations that {@link #relayed} sends will use. */
+    public DeferredSends withoutParking() {
+        return new DeferredSends(placement, topics, exported, false);
+    }
+
+    /** Begins the messages of a relay's delivery. */
+    public RelayedSends relayed(DeliveryStamp stamp) {
+        return new RelayedSends(placement, this, stamp);
+    }
+
+    /** Returns whether all nodes recognise a send by its stamp. */
+    public boolean takesStamps() {
+        return placement.hasReached(ReleaseLevel.V0_6);
     }
 
     /** A message and its room in a queue. Used by one thread at a time. */
@@ -81,6 +107,7 @@ public final class DeferredSends {
         private QueueMessage message;
         private MessageContent content;
         private final boolean restored;
+        private final boolean copy;
 
         /** True for the copy of a temporary queue, which looks for room only in the commit. */
         private final boolean additional;
@@ -95,12 +122,12 @@ public final class DeferredSends {
         private long since;
         private Optional<String> firstSender = Optional.empty();
         private boolean repeat;
-        private boolean kept;
 
         private Reservation(
                 String name, QueueMessage message, boolean restored, boolean copy, boolean fanOut) {
             this.fanOut = fanOut;
             this.restored = restored;
+            this.copy = copy;
             this.additional = copy && TemporaryQueue.isTemporary(name);
             this.name = name;
             this.message = message;
@@ -119,6 +146,20 @@ public final class DeferredSends {
         /** Returns whether the queue is that of a persistent name. */
         public boolean isForName() {
             return QueueKind.of(name).isSubscription();
+        }
+
+        /** Returns whether a topic has led to the queue. */
+        boolean isCopy() {
+            return copy;
+        }
+
+        boolean isAdditional() {
+            return additional;
+        }
+
+        /** Returns whether its queue was chosen earlier, so that no check of its room applies. */
+        boolean isRestored() {
+            return restored;
         }
 
         /** Replaces the message by a later form of it. */
@@ -140,14 +181,6 @@ public final class DeferredSends {
         /** Makes it a first attempt, which another node may have made in this node's name. */
         public void deposited(String self) {
             firstSender = Optional.of(self);
-        }
-
-        /**
-         * Says that its sender keeps it until a majority has it. On its way to a replicated queue
-         * it then needs no force of this node's disk.
-         */
-        public void keptBySender() {
-            kept = true;
         }
 
         /** Makes it a part of a transaction that began at a time, in milliseconds since 1970. */
@@ -308,7 +341,7 @@ public final class DeferredSends {
         LiveQueue destination =
                 message.guarantee() == Guarantee.FIRE_AND_FORGET || !placement.exists(queue)
                         ? null
-                        : placement.pinDestination(queue);
+                        : parks ? placement.pinDestination(queue) : placement.pinServed(queue);
         if (destination == null) {
             return reservation;
         }
@@ -426,10 +459,9 @@ public final class DeferredSends {
      */
     public long send(List<Reservation> reservations, byte[] note, long age, Durability least) {
         Map<String, LiveQueue> pinned = new HashMap<>();
-        List<AtomicSends.Member> members;
         long ref;
         try {
-            members =
+            List<AtomicSends.Member> members =
                     reservations.stream()
                             .filter(one -> !dropIfEnded(one, pinned) && makeRoom(one, pinned))
                             .map(one -> member(one, age, pinned))
@@ -440,21 +472,7 @@ public final class DeferredSends {
         }
         reservations.forEach(sent -> sent.queue = null);
         placement.parking().forward(pinned.keySet());
-        if (members.stream().anyMatch(AtomicSends.Member::unforced)
-                && pinned.keySet().stream().anyMatch(placement.parking()::isAhead)) {
-            forceParked();
-        }
         return ref;
-    }
-
-    /* Messages that stay here may later go to a queue that has lost its replicas. */
-    private void forceParked() {
-        try {
-            putNotes(List.of(), Durability.DISK);
-        } catch (MpregException e) {
-            // They are sent, so this must not look like a refusal. Their sender still has them.
-            LOG.log(Logger.Level.DEBUG, "parked messages are not forced", e);
-        }
     }
 
     /*
@@ -500,19 +518,22 @@ public final class DeferredSends {
         return true;
     }
 
-    private AtomicSends.Member member(
-            Reservation reservation, long age, Map<String, LiveQueue> pinned) {
+    /** Returns the send of a message that has waited for some milliseconds. */
+    QueueSend toSend(Reservation reservation, long age) {
         QueueMessage message = TimeLeft.of(reservation.message, age);
-        String name = reservation.name;
         QueueSend send =
                 new QueueSend(
                         message.messageId().orElseThrow(),
                         reservation.content,
                         SendTerms.of(message, shared),
                         message.timeToLive().isPresent());
-        if (reservation.fanOut) {
-            send = send.asAdditional();
-        }
+        return reservation.fanOut ? send.asAdditional() : send;
+    }
+
+    private AtomicSends.Member member(
+            Reservation reservation, long age, Map<String, LiveQueue> pinned) {
+        String name = reservation.name;
+        QueueSend send = toSend(reservation, age);
         // A transaction that was recovered after a restart may send to a queue that this node
         // cannot see yet, because the queue's node is still down. Treat that queue as existing, so
         // that the message is kept here for later forwarding (parked) and not dead-lettered.
@@ -544,11 +565,10 @@ public final class DeferredSends {
         return new AtomicSends.Member(
                 queue,
                 send.stamped(queue, SendOrigin.HERE),
-                send.deadReason().isEmpty() ? null : send.deadReason(),
-                parked && reservation.kept && isReplicated(name));
+                send.deadReason().isEmpty() ? null : send.deadReason());
     }
 
-    private static String deadReason(String queue, QueueSend send) {
+    static String deadReason(String queue, QueueSend send) {
         if (queue.equals(NO_QUEUE)) {
             return TopicSender.unbound(send.content().topic().orElse(""));
         }

@@ -17,6 +17,7 @@ import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.QueueHolds;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -180,6 +181,11 @@ interface QueuePlacement
 
     default <T> T await(CompletableFuture<T> outcome) {
         return await(outcome, StoreWait.TIMEOUT_MS);
+    }
+
+    /** Waits until work has ended in any way, and for other nodes no longer than a limit. */
+    default void awaitDone(CompletableFuture<?> work, Duration limit) {
+        await(work.handle((done, failure) -> true));
     }
 
     @Override

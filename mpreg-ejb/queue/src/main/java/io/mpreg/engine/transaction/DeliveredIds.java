@@ -1,6 +1,8 @@
 package io.mpreg.engine.transaction;
 
 import io.mpreg.api.Ulid;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.memory.MemoryAccount;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -42,6 +44,17 @@ final class DeliveredIds {
     DeliveredIds(MemoryAccount account, long budget) {
         this.account = account;
         this.limit = Math.max(MIN_IDS, Math.min(MAX_IDS, budget / MEMORY_PART / ID_BYTES));
+    }
+
+    /* The id of a first phase that has written to persistent names. Under the operation's own id, which is all that 0.4.0 has stored, the names still need their copies. */
+    static Ulid namesId(DeferredOperation operation) {
+        return new Ulid(~operation.id().high(), operation.id().low());
+    }
+
+    static String source(Caller sender) {
+        return sender.origin() == Caller.Origin.REMOTE
+                ? "user " + sender.principal()
+                : "application " + sender.application();
     }
 
     synchronized boolean contains(Ulid id) {

@@ -18,6 +18,8 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.wire.transaction.DeferredCall;
+import io.mpreg.wire.transaction.RelayClient;
+import io.mpreg.wire.transaction.RowDelivery;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,7 @@ import java.util.stream.Stream;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class LocalTransactions implements TransactionClient, EarlyDeclarer {
+public final class LocalTransactions implements TransactionClient, EarlyDeclarer, RelayClient {
     private final TransactionTable table;
     private final OperationRunner runner;
     private final OutboxDeliveries deliveries;
@@ -163,6 +165,12 @@ public final class LocalTransactions implements TransactionClient, EarlyDeclarer
         table.checkOpen();
 
         return deliveries.deliver(caller, operations);
+    }
+
+    @Override
+    public Map<Ulid, MpregException> relay(RowDelivery delivery) {
+        table.checkOpen();
+        return deliveries.relay(caller, delivery);
     }
 
     @Override

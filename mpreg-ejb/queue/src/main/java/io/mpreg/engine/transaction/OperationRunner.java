@@ -71,7 +71,7 @@ final class OperationRunner {
     void check(Caller sender, DeferredOperation operation) {
         if (operation instanceof DeferredOperation.SendVia routed
                 && strategy(routed) != SendStrategy.FANOUT_ALL) {
-            queues.route(contexts.apply(sender), routed.message(), SendStrategy.FANOUT_ALL);
+            bound(sender, routed);
         } else {
             admit(sender, operation, false).release();
         }
@@ -277,6 +277,27 @@ final class OperationRunner {
                         .toList());
     }
 
+    /** Admits a send by topic whose queues are chosen and checked, even beyond their limits. */
+    AdmittedOperation admitChosen(Caller sender, DeferredOperation routed, List<String> names) {
+        return restore(stamped(sender, routed), names);
+    }
+
+    /** Returns whether a strategy picks one queue for an operation. */
+    boolean choosesQueue(DeferredOperation operation) {
+        return operation instanceof DeferredOperation.SendVia && !fansOut(operation);
+    }
+
+    /** Checks a send by topic, and returns all queues among which a strategy chooses. */
+    List<String> bound(Caller sender, DeferredOperation.SendVia routed) {
+        return queues.route(contexts.apply(sender), routed.message(), SendStrategy.FANOUT_ALL);
+    }
+
+    /** Returns whether an operation is a publication that goes to another cluster. */
+    boolean isExported(Caller sender, DeferredOperation operation) {
+        return operation instanceof DeferredOperation.Publish publish
+                && targets.isExported(contexts.apply(sender), publish.publication());
+    }
+
     /** Admits an operation whose first phase is done. The second phase checks it. */
     AdmittedOperation resume(
             Caller sender, DeferredOperation operation, PublicationProgress progress) {
@@ -342,12 +363,18 @@ final class OperationRunner {
                 }
             }
         }
-        sends.stream()
+        awaitEarlier(operations);
+        return queues.send(sends, note, age, least);
+    }
+
+    /** Waits for the publications that are on their way from this node to the same names. */
+    void awaitEarlier(List<AdmittedOperation> operations) {
+        operations.stream()
+                .flatMap(one -> one.sends().stream())
                 .filter(DeferredSends.Reservation::isForName)
                 .map(DeferredSends.Reservation::name)
                 .distinct()
                 .forEach(targets::awaitEarlier);
-        return queues.send(sends, note, age, least);
     }
 
     void invalidate(Caller sender, DeferredOperation.Invalidate invalidation) {

@@ -25,6 +25,9 @@ public interface OperationTargets {
     /** Makes the checks of a publication that do not depend on its receivers. */
     void checkEarly(ClientContext context, Publication publication);
 
+    /** Returns whether a guaranteed publication goes to another cluster. */
+    boolean isExported(ClientContext context, Publication publication);
+
     /** Returns the message that a queue gets for a publication now. */
     QueueMessage copy(String queue, Publication publication);
 

@@ -11,10 +11,10 @@ import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.engine.queue.spi.client.PublicationProgress;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.transaction.OutboxOrder;
+import io.mpreg.wire.transaction.RowDelivery;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +28,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Delivers operations that have committed elsewhere, once each. The ids of the first phase are
- * stored atomically with its messages; the second phase has ids of its own, stored after it.
+ * Delivers operations that have committed elsewhere, once each. A {@link FirstPhase} gives their
+ * messages to the queues. The second phase publishes and submits, and this node stores its ids
+ * after it.
  *
  * <p><b>Threads.</b> Thread-safe. A delivery waits for a concurrent one that has one of its
  * operations.
@@ -40,17 +41,10 @@ final class OutboxDeliveries {
 
     private static final int MAX_UNFINISHED = 10_000;
 
-    /** The lead of a sender's clock up to which its messages need no force here. */
-    private static final long MAX_LEAD_MS = 5_000;
-
-    /**
-     * The time after the start whose operations count as older. It allows for a clock that is set.
-     */
-    private static final long START_MARGIN_MS = 60_000;
-
     final LongAdder delivered = new LongAdder();
     final LongAdder duplicates = new LongAdder();
     private final OperationRunner runner;
+    private final OperationRunner direct;
     private final DeferredSends store;
     private final DeliveredIds ids;
     private final EarlyCommits early;
@@ -68,25 +62,57 @@ final class OutboxDeliveries {
     private final Map<Ulid, PublicationProgress> unfinished =
             Collections.synchronizedMap(RecentMap.lastAdded(MAX_UNFINISHED));
 
+    /**
+     * Creates the deliveries.
+     *
+     * @param direct a runner that parks nothing
+     */
     OutboxDeliveries(
-            OperationRunner runner,
-            DeferredSends store,
-            DeliveredIds ids,
-            EarlyCommits early,
-            TransactionMembers members,
-            Clock clock) {
+            TransactionServices services, OperationRunner direct, DeliveredIds ids, Clock clock) {
+        this.runner = services.runner();
+        this.direct = direct;
+        this.store = services.store();
+        this.early = services.early();
+        this.members = services.members();
+        this.ids = ids;
         this.clock = clock;
         this.started = clock.millis();
-        this.members = members;
-        this.early = early;
-        this.runner = runner;
-        this.store = store;
-        this.ids = ids;
     }
 
-    /** Delivers operations and returns the refusals by id. */
+    /** Delivers operations that only this node will recognise, and returns the refusals by id. */
     Map<Ulid, MpregException> deliver(Caller sender, List<? extends DeferredOperation> operations) {
-        Refusals refusals = new Refusals();
+        return deliver(
+                sender,
+                operations,
+                new JournalPhase(
+                        runner,
+                        store,
+                        sender,
+                        members.self(),
+                        started,
+                        (ref, done) -> remember(ref, DeliveredIds.source(sender), done)));
+    }
+
+    /** Delivers the rows of a relay, and returns the refusals by id. */
+    Map<Ulid, MpregException> relay(Caller sender, RowDelivery delivery) {
+        if (!store.takesStamps()) {
+            // A node with an empty disk learns the level of its cluster when it joins.
+            throw store.hasJoined()
+                    ? RowDelivery.unsupported()
+                    : MpregException.of(
+                            ErrorCode.UNAVAILABLE,
+                            "this node has not joined its cluster yet; deliver the rows again later");
+        }
+        return deliver(
+                sender,
+                delivery.operations(),
+                new StampedPhase(
+                        direct, store, sender, delivery, clock, done -> note(sender, done)));
+    }
+
+    private Map<Ulid, MpregException> deliver(
+            Caller sender, List<? extends DeferredOperation> operations, FirstPhase phase) {
+        Refusals refusals = new Refusals(store);
         for (int from = 0; from < operations.size(); from += BATCH) {
             Map<Ulid, DeferredOperation> batch = new LinkedHashMap<>();
             operations
@@ -95,14 +121,15 @@ final class OutboxDeliveries {
             List<AdmittedOperation> admitted = new ArrayList<>();
             claim(batch.keySet());
             try {
-                admit(sender, batch.values(), admitted, refusals);
-                store(sender, admitted, refusals);
-                dispatch(sender, admitted, refusals);
+                List<DeferredOperation> known =
+                        admit(sender, batch.values(), phase, admitted, refusals);
+                int repeats = phase.store(admitted, refusals);
+                dispatch(sender, admitted, phase, refusals);
+                duplicates.add(repeats);
                 delivered.add(
-                        admitted.stream()
-                                .filter(one -> !refusals.byId.containsKey(one.operation().id()))
-                                .count());
-                refuseParked(batch.values(), refusals);
+                        admitted.stream().filter(one -> !refusals.has(one.operation())).count()
+                                - repeats);
+                refuseParked(phase instanceof JournalPhase ? batch.values() : known, refusals);
             } finally {
                 admitted.forEach(AdmittedOperation::release);
                 unclaim(batch.keySet());
@@ -115,20 +142,26 @@ final class OutboxDeliveries {
         store.removeNotes(ids.add(ref, source, done), Durability.MEMORY);
     }
 
-    private void admit(
+    /** Admits operations, and returns those whose first phase this node remembers. */
+    private List<DeferredOperation> admit(
             Caller sender,
             Collection<DeferredOperation> operations,
+            FirstPhase phase,
             List<AdmittedOperation> admitted,
             Refusals refusals) {
         Set<String> undeclared = early.undeclared(sender.application());
         boolean guaranteed = OperationRunner.hasGuaranteed(operations);
         boolean yields = members.mayBeOutvoted();
+        List<DeferredOperation> known = new ArrayList<>(0);
         for (DeferredOperation one : operations) {
             boolean stored =
                     ids.contains(one.id())
                             || (one instanceof DeferredOperation.Publish
-                                    && (ids.contains(namesId(one))
+                                    && (ids.contains(DeliveredIds.namesId(one))
                                             || unfinished.containsKey(one.id())));
+            if (stored) {
+                known.add(one);
+            }
             if (yields && !(one instanceof DeferredOperation.Invalidate)) {
                 // A row that stayed with this node would hold up its partner's rows of the same
                 // key.
@@ -143,8 +176,7 @@ final class OutboxDeliveries {
             } else if (EarlyCommits.target(one).filter(undeclared::contains).isPresent()) {
                 refusals.add(
                         one,
-                        MpregException.of(
-                                ErrorCode.UNAVAILABLE,
+                        RowDelivery.tooEarly(
                                 "a queue, binding or receiver from the application's startup is yet to be made; deliver it again later"));
             } else {
                 refusals.attempt(
@@ -153,55 +185,13 @@ final class OutboxDeliveries {
                                 admitted.add(
                                         stored
                                                 ? runner.resume(sender, one, progress(one))
-                                                : admitNew(sender, one, guaranteed)));
-            }
-        }
-    }
-
-    /*
-     * Admits an operation that has not been delivered before. It is refused at once if a replicated
-     * queue has no leader, or if the queue of an ordered message has no known owner. The outbox
-     * relay tries again by itself, and a wait here would delay its other destinations.
-     */
-    private AdmittedOperation admitNew(
-            Caller sender, DeferredOperation operation, boolean besideGuaranteed) {
-        AdmittedOperation admitted = runner.admit(sender, operation, besideGuaranteed);
-        if (operation instanceof DeferredOperation.Invalidate invalidation) {
-            // As a part of the batch's write, its refusal would fail all other operations.
-            runner.invalidate(sender, invalidation);
-        }
-        try {
-            for (DeferredSends.Reservation send : admitted.sends()) {
-                spareForce(operation, send);
-                store.checkMajority(send, false);
-                if (isOrdered(operation)) {
-                    store.checkOwner(send);
+                                                : phase.admit(one, guaranteed)));
+                if (!stored && refusals.isHeldBack(one)) {
+                    phase.waits(one, refusals);
                 }
             }
-        } catch (MpregException e) {
-            admitted.release();
-            throw e;
         }
-        return admitted;
-    }
-
-    /*
-     * The row of a message for a replicated queue stays until a majority has it, so this node need
-     * not force it. A power loss can then make this node forget an operation that the replicas
-     * have. So they look for each one from before the start among this node's last sends. That
-     * takes a fixed queue, and a message id that no other operation has.
-     */
-    private void spareForce(DeferredOperation operation, DeferredSends.Reservation send) {
-        if (operation instanceof DeferredOperation.Send
-                && send.messageId().equals(operation.id())) {
-            long created = operation.id().millis();
-            if (created <= clock.millis() + MAX_LEAD_MS) {
-                send.keptBySender();
-            }
-            if (created <= started + START_MARGIN_MS && store.isReplicated(send.name())) {
-                send.deposited(members.self());
-            }
-        }
+        return known;
     }
 
     /*
@@ -248,67 +238,12 @@ final class OutboxDeliveries {
         };
     }
 
-    private void store(Caller sender, List<AdmittedOperation> admitted, Refusals refusals) {
-        List<Ulid> done =
-                admitted.stream()
-                        .filter(
-                                one ->
-                                        !one.sends().isEmpty()
-                                                || !OperationRunner.isDispatched(one.operation()))
-                        .map(
-                                one ->
-                                        one.progress().hasNames()
-                                                ? namesId(one.operation())
-                                                : one.operation().id())
-                        .toList();
-        if (done.isEmpty()) {
-            return;
-        }
-        long ref;
-        try {
-            ref =
-                    runner.store(
-                            sender,
-                            admitted.stream().filter(one -> !one.sends().isEmpty()).toList(),
-                            TransactionNotes.delivered(source(sender), done),
-                            0,
-                            Durability.OS,
-                            refusals::add);
-        } catch (MpregException e) {
-            if (e.code() == ErrorCode.PAYLOAD_TOO_LARGE) {
-                storeSingly(sender, admitted, refusals, e);
-                return;
-            }
-            throw e;
-        }
-        remember(ref, source(sender), done);
-    }
-
-    /* A message that is too large for the journal must not hold up the others. */
-    private void storeSingly(
-            Caller sender,
-            List<AdmittedOperation> admitted,
-            Refusals refusals,
-            MpregException tooLarge) {
-        if (admitted.size() == 1) {
-
-            refusals.add(admitted.get(0).operation(), tooLarge);
-            return;
-        }
-        for (AdmittedOperation one : admitted) {
-            try {
-                store(sender, List.of(one), refusals);
-            } catch (MpregException e) {
-                refusals.add(one.operation(), e);
-            }
-        }
-    }
-
-    private void dispatch(Caller sender, List<AdmittedOperation> admitted, Refusals refusals) {
+    private void dispatch(
+            Caller sender, List<AdmittedOperation> admitted, FirstPhase phase, Refusals refusals) {
         // After a transient refusal, Refusals rejects every further operation for the same target,
         // to keep their order. The operations here precede those refused at admission, and must not
         // fail because of them. So collect the refusals of the dispatch separately.
-        Refusals late = new Refusals();
+        Refusals late = new Refusals(store);
         List<Ulid> done = new ArrayList<>();
         for (AdmittedOperation one : admitted) {
             DeferredOperation operation = one.operation();
@@ -317,6 +252,7 @@ final class OutboxDeliveries {
                 late.attempt(
                         operation,
                         () -> {
+                            phase.checkTime();
                             runner.dispatch(sender, operation, one.progress());
                             unfinished.remove(operation.id());
                             done.add(dispatchId(operation));
@@ -329,15 +265,21 @@ final class OutboxDeliveries {
                 refusals.add(one.operation(), interrupted(one, refusal));
             }
         }
+        note(sender, done);
+    }
+
+    private void note(Caller sender, List<Ulid> done) {
         if (!done.isEmpty()) {
             long ref = DeferredSends.NO_NOTE;
             try {
                 ref =
                         store.putNotes(
-                                        List.of(TransactionNotes.delivered(source(sender), done)),
+                                        List.of(
+                                                TransactionNotes.delivered(
+                                                        DeliveredIds.source(sender), done)),
                                         Durability.OS)[0];
             } finally {
-                remember(ref, source(sender), done);
+                remember(ref, DeliveredIds.source(sender), done);
             }
         }
     }
@@ -348,36 +290,22 @@ final class OutboxDeliveries {
             return refusal;
         }
         unfinished.put(one.operation().id(), one.progress());
-        Map<String, Object> details = new HashMap<>(refusal.details());
-        details.put("uncertain", true);
-        return MpregException.of(
-                refusal.code(), String.valueOf(refusal.getMessage()), details, refusal);
+        return RowDelivery.uncertain(refusal);
     }
 
     private PublicationProgress progress(DeferredOperation resumed) {
         PublicationProgress progress = unfinished.get(resumed.id());
         if (progress == null) {
             progress = new PublicationProgress();
-            if (ids.contains(namesId(resumed))) {
+            if (ids.contains(DeliveredIds.namesId(resumed))) {
                 progress.reachedNames();
             }
         }
         return progress;
     }
 
-    /* The id of a first phase that has written to persistent names. Under the operation's own id, which is all that 0.4.0 has stored, the names still need their copies. */
-    private static Ulid namesId(DeferredOperation operation) {
-        return new Ulid(~operation.id().high(), operation.id().low());
-    }
-
     private static Ulid dispatchId(DeferredOperation operation) {
         return new Ulid(operation.id().high(), ~operation.id().low());
-    }
-
-    private static String source(Caller sender) {
-        return sender.origin() == Caller.Origin.REMOTE
-                ? "user " + sender.principal()
-                : "application " + sender.application();
     }
 
     private void claim(Set<Ulid> batch) {
@@ -399,36 +327,6 @@ final class OutboxDeliveries {
             ended.signalAll();
         } finally {
             lock.unlock();
-        }
-    }
-
-    private boolean shareReceiver(DeferredOperation one, DeferredOperation other) {
-        return !Collections.disjoint(receivers(one), receivers(other));
-    }
-
-    private Set<String> receivers(DeferredOperation message) {
-        return message instanceof DeferredOperation.Send
-                ? Set.of(message.target())
-                : store.receivers(message.target(), message instanceof DeferredOperation.Publish);
-    }
-
-    /** The refusals of one call. Each also refuses the later operations that must follow it. */
-    private final class Refusals {
-        final Map<Ulid, MpregException> byId = new LinkedHashMap<>();
-        private final OutboxOrder order = new OutboxOrder(OutboxDeliveries.this::shareReceiver);
-
-        void attempt(DeferredOperation operation, Runnable action) {
-            try {
-                order.holdBack(operation)
-                        .ifPresentOrElse(earlier -> byId.put(operation.id(), earlier), action);
-            } catch (MpregException e) {
-                add(operation, e);
-            }
-        }
-
-        void add(DeferredOperation operation, MpregException refusal) {
-            byId.put(operation.id(), refusal);
-            order.refused(operation, refusal);
         }
     }
 }

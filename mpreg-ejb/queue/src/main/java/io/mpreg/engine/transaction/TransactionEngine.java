@@ -79,7 +79,10 @@ public final class TransactionEngine implements AutoCloseable {
         ids = new DeliveredIds(account, memory.limit());
         deliveries =
                 new OutboxDeliveries(
-                        runner, store, ids, services.early(), services.members(), clock);
+                        services,
+                        new OperationRunner(store.withoutParking(), targets, contexts),
+                        ids,
+                        clock);
         RecoveredTransactions recovered = new RecoveredTransactions(services, deliveries);
         store.drainRecovered(note -> TransactionNotes.read(note, recovered));
         recovered.transactions.values().forEach(table::resume);

@@ -11,8 +11,11 @@ import static io.mpreg.wire.transaction.TransactionForms.DELIVER;
 import static io.mpreg.wire.transaction.TransactionForms.GET;
 import static io.mpreg.wire.transaction.TransactionForms.LIST;
 import static io.mpreg.wire.transaction.TransactionForms.PREPARE;
+import static io.mpreg.wire.transaction.TransactionForms.RELAY;
 import static io.mpreg.wire.transaction.TransactionForms.ROLLBACK;
 
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
@@ -29,6 +32,7 @@ import io.mpreg.wire.transaction.TransactionForms.Lookup;
 import io.mpreg.wire.transaction.TransactionForms.Preparation;
 import io.mpreg.wire.transaction.TransactionForms.Refused;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The operations of transactions. Most of them run on lanes, so that the threads of one client
@@ -54,8 +58,10 @@ public final class TransactionOperations {
         rows.breaker(UNLESS_FORCED)
                 .add(ROLLBACK, SEND, READER, TransactionClient::rollback)
                 .onLane(id -> id);
-        rows.add(DELIVER, SEND, READER, TransactionOperations::deliver)
+        rows.add(DELIVER, SEND, READER, (on, all) -> refused(on.deliver(all)))
                 .onLane(all -> all.get(0).id());
+        rows.add(RELAY, SEND, READER, (on, q) -> refused(on.relay(q.delivery())))
+                .onLane(q -> q.operations().get(0).id());
         rows.add(LIST, BROWSE, WORKER, TransactionClient::undecided);
         rows.add(GET, BROWSE, WORKER, TransactionOperations::get);
         rows.addVoid(BranchForms.STAGE, SEND, READER, (on, part) -> on.staged().add(part))
@@ -97,8 +103,8 @@ public final class TransactionOperations {
         return client.staged().complete(last.part(), last.staged());
     }
 
-    private static List<Refused> deliver(TransactionClient client, List<DeferredOperation> all) {
-        return client.deliver(all).entrySet().stream()
+    private static List<Refused> refused(Map<Ulid, MpregException> refusals) {
+        return refusals.entrySet().stream()
                 .map(one -> new Refused(one.getKey(), one.getValue()))
                 .toList();
     }

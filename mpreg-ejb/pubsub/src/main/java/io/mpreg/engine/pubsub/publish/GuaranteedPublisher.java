@@ -351,6 +351,17 @@ public final class GuaranteedPublisher {
         publisher.message(context, publication);
     }
 
+    /** Returns whether a publication has a guarantee and goes to another cluster. */
+    public boolean isExported(ClientContext context, Publication publication) {
+        return publication.guarantee() != Guarantee.FIRE_AND_FORGET
+                && publisher
+                        .shipment(
+                                context.caller(),
+                                publisher.message(context, publication),
+                                publication.requiredAcks())
+                        .isPresent();
+    }
+
     /** Returns the message that a bound queue gets. */
     public static QueueMessage copy(Publication publication, Ulid id) {
         CopyOptions options = publication.copies();

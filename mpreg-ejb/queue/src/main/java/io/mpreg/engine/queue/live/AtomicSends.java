@@ -43,10 +43,8 @@ public final class AtomicSends {
      * A message whose capacity is taken.
      *
      * @param deadReason if not null, the message becomes a dead letter for this reason
-     * @param unforced true if the write need not have the durability of this queue
      */
-    public record Member(
-            LiveQueue queue, StoredMessage message, @Nullable String deadReason, boolean unforced) {
+    public record Member(LiveQueue queue, StoredMessage message, @Nullable String deadReason) {
         /**
          * Returns the stream to append to; null for an ordinary write. A BROADCAST or QUORUM whose
          * queue has become a stream since the send is an ordinary message, since a commit cannot
@@ -101,7 +99,6 @@ public final class AtomicSends {
                     }
                     level =
                             one.member.queue.settings().durability() == Durability.DISK
-                                            && !one.member.unforced
                                     ? Durability.DISK
                                     : level;
                 }

@@ -386,6 +386,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
 
     /** Makes stored messages deliverable in one step, then confirms them to their senders. */
     void accept(List<PendingSend> sends) {
+        writer.rememberStamps(sends);
         shared.events.enqueued(topics, sends);
         refusals.changed();
         beginStep();

@@ -10,7 +10,6 @@ import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.wire.queue.NeverDue;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -96,7 +95,7 @@ public record QueueSend(
                         now,
                         stored,
                         deadReason.isEmpty() ? queue.receiversOf(content, additional) : 1);
-        return new StoredMessage(head, content, Optional.empty(), origin);
+        return queue.writer().withStamp(head, content, origin);
     }
 
     private static void warnIfNeverDue(LiveQueue queue, DeliveryTerms stored, long now) {
@@ -114,7 +113,7 @@ public record QueueSend(
             LiveQueue queue, SendOrigin origin, boolean drive) {
         QueueWriter writer = queue.writer();
         if (!deadReason.isEmpty()) {
-            return writer.deadLetter(id, content, deadReason)
+            return writer.deadLetter(id, content, deadReason, origin)
                     .thenApply(stored -> receipt(queue.settings().durability(), false));
         }
         StoredMessage message = stamped(queue, origin);

@@ -15,19 +15,23 @@ import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.state.Deduplication;
 import io.mpreg.engine.queue.state.Deduplication.FirstSend;
 import io.mpreg.engine.queue.state.PendingAddressees;
 import io.mpreg.engine.queue.stream.LiveStream;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.MessageSeries;
+import io.mpreg.wire.transaction.DeliveryStamp;
 import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -406,15 +410,70 @@ public final class QueueWriter {
         }
     }
 
-    /** Stores an unroutable message as a dead letter. */
-    public CompletableFuture<Void> deadLetter(Ulid id, MessageContent content, String reason) {
+    /** Stores an unroutable message as a dead letter, once if it has a stamp. */
+    public CompletableFuture<?> deadLetter(
+            Ulid id, MessageContent content, String reason, SendOrigin origin) {
         StoredHead head =
                 new StoredHead(queue.number(), id, shared.millis(), DeliveryTerms.PLAIN, 1);
-        StoredMessage message = new StoredMessage(head, content);
+        StoredMessage message =
+                withStamp(head, content, SendOrigin.HERE.with(origin.stamp(), origin.fenced()));
+        PendingSend pending = new PendingSend(queue, message, false, keysOfStamp(message), null);
+        FirstSend first = pending.keys.isEmpty() ? null : claim(pending, false);
+        if (first != null) {
+            return first.outcome();
+        }
         WriteResult stored = new WriteResult();
-        CompletableFuture<Void> listed = stored.thenAccept(ref -> acceptDead(ref, message, reason));
-        shared.store.put(message, durability, stored);
-        return listed;
+        var unused =
+                stored.thenAccept(
+                                ref -> {
+                                    rememberStamps(List.of(pending));
+                                    acceptDead(ref, message, reason);
+                                })
+                        .whenComplete((done, failure) -> endDeadLetter(pending, failure));
+        try {
+            shared.store.put(message, durability, stored);
+        } catch (MpregException e) {
+            endDeadLetter(pending, e);
+            throw e;
+        }
+        return pending.outcome;
+    }
+
+    private void endDeadLetter(PendingSend pending, @Nullable Throwable failure) {
+        if (failure == null) {
+            pending.confirm();
+        } else {
+            unclaim(pending);
+            pending.outcome.completeExceptionally(failure);
+        }
+    }
+
+    /** Returns a message whose record has the mark of its stamp, unless a stream's log gets it. */
+    StoredMessage withStamp(StoredHead head, MessageContent content, SendOrigin origin) {
+        DedupeKey.Stamped stamp = origin.stamp();
+        return new StoredMessage(
+                head,
+                content,
+                Optional.empty(),
+                origin,
+                stamp == null || durability == Durability.MEMORY || queue.streamOrNull() != null
+                        ? Optional.empty()
+                        : Optional.of(stamp.mark(queue.number())));
+    }
+
+    /** Stores the stamps of confirmed messages in one record, before a consumer can end them. */
+    void rememberStamps(List<PendingSend> sends) {
+        List<StoredMark> marks = null;
+        for (int i = 0; i < sends.size(); i++) {
+            StoredMessage message = sends.get(i).message;
+            if (message.origin().stamp() != null && message.mark().isPresent()) {
+                marks = marks == null ? new ArrayList<>(sends.size()) : marks;
+                marks.add(message.mark().get());
+            }
+        }
+        if (marks != null) {
+            remember(marks);
+        }
     }
 
     /** Adds a stored message directly to the dead letters. */
@@ -440,6 +499,7 @@ public final class QueueWriter {
         if (!keys.isEmpty()) {
             FirstSend first =
                     claim(
+                            message.origin(),
                             keys,
                             keys,
                             lasting(message),
@@ -472,13 +532,23 @@ public final class QueueWriter {
         List<DedupeKey> lasting = lasting(send.message);
         List<DedupeKey> checked =
                 redriven ? keys.stream().filter(key -> !lasting.contains(key)).toList() : keys;
-        return claim(keys, checked, send.appended ? List.of() : lasting, send.first());
+        return claim(
+                send.message.origin(),
+                keys,
+                checked,
+                send.appended ? List.of() : lasting,
+                send.first());
     }
 
     private @Nullable FirstSend claim(
-            List<DedupeKey> keys, List<DedupeKey> checked, List<DedupeKey> pinned, FirstSend mine) {
+            SendOrigin origin,
+            List<DedupeKey> keys,
+            List<DedupeKey> checked,
+            List<DedupeKey> pinned,
+            FirstSend mine) {
         return queue.call(
                         s -> {
+                            checkFence(origin, s.deduplication());
                             FirstSend known = s.deduplication().find(checked, s.now());
                             if (known == null) {
                                 s.deduplication().add(keys, pinned, mine, s.now());
@@ -486,6 +556,16 @@ public final class QueueWriter {
                             return Optional.ofNullable(known);
                         })
                 .orElse(null);
+    }
+
+    private static void checkFence(SendOrigin origin, Deduplication known) {
+        DedupeKey.Stamped key = origin.stamp();
+        if (key != null && origin.fenced()) {
+            OptionalLong higher = known.stamped().supersedes(key.stamp());
+            if (higher.isPresent()) {
+                throw DeliveryStamp.superseded(higher.getAsLong());
+            }
+        }
     }
 
     /*
@@ -504,7 +584,19 @@ public final class QueueWriter {
 
     List<DedupeKey> keys(StoredMessage message) {
         StoredHead head = message.head();
-        return queue.deduplication().keys(head.terms(), head.id(), message.content());
+        List<DedupeKey> own =
+                queue.deduplication().keys(head.terms(), head.id(), message.content());
+        if (message.origin().stamp() == null) {
+            return own;
+        }
+        List<DedupeKey> all = new ArrayList<>(keysOfStamp(message));
+        all.addAll(own);
+        return all;
+    }
+
+    private static List<DedupeKey> keysOfStamp(StoredMessage message) {
+        DedupeKey.Stamped stamp = message.origin().stamp();
+        return stamp == null ? List.of() : List.of(stamp);
     }
 
     private List<DedupeKey> lasting(StoredMessage message) {

@@ -4,14 +4,17 @@ import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.UnknownFormat;
 import io.mpreg.engine.memory.RecentMap;
+import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.UnsettledSends;
 import io.mpreg.engine.queue.store.RecordFormats;
 import io.mpreg.engine.time.MessageSeries;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The state that all replicas of a group agree on: the content of a queue store, without the
@@ -52,6 +54,7 @@ final class ReplicatedState {
                             .thenComparing(StoredMark.Pool::receipts));
     private final Map<StoredMark.Slot, StoredMark> series =
             RecentMap.lastAdded(MessageSeries.MAX_PER_RECEIVER);
+    private final Map<Integer, UnsettledSends<Boolean>> stamped = new TreeMap<>();
     private final Map<String, RecentSends> origins = RecentMap.lastUsed(MAX_ORIGINS);
     private final StreamStates streams = new StreamStates();
     private int highestNumber;
@@ -192,6 +195,7 @@ final class ReplicatedState {
             streams.drop(number, changes);
             marks.keySet().removeIf(pool -> pool.queue() == number);
             series.keySet().removeIf(slot -> slot.queue() == number);
+            stamped.remove(number);
             messages.removeQueue(number);
             copies.keySet().removeIf(ref -> !messages.contains(ref));
         }
@@ -215,7 +219,10 @@ final class ReplicatedState {
     }
 
     private void mark(StoredMark mark) {
-        if (has(mark.queue()) && mark.isOfSeries()) {
+        if (has(mark.queue()) && mark.key() instanceof DedupeKey.Stamped key) {
+            stamped.computeIfAbsent(mark.queue(), any -> new UnsettledSends<>(gone -> {}))
+                    .add(key, true);
+        } else if (has(mark.queue()) && mark.isOfSeries()) {
             StoredMark before = series.remove(mark.slot());
             series.put(
                     mark.slot(),
@@ -237,16 +244,18 @@ final class ReplicatedState {
     private List<StoredMark> currentMarks() {
         marks.values().forEach(all -> all.removeIf(mark -> mark.until() <= time));
         marks.values().removeIf(ArrayDeque::isEmpty);
-        return Stream.concat(
-                        marks.values().stream().flatMap(ArrayDeque::stream),
-                        series.values().stream())
-                .toList();
+        List<StoredMark> all = new ArrayList<>();
+        marks.values().forEach(all::addAll);
+        all.addAll(series.values());
+        stamped.forEach((queue, sends) -> all.addAll(sends.marks(queue, any -> true)));
+        return all;
     }
 
     long heapBytes() {
         return messages.size() * MESSAGE_BYTES
                 + (copies.size()
                                 + series.size()
+                                + stamped.values().stream().mapToLong(UnsettledSends::size).sum()
                                 + marks.values().stream().mapToLong(ArrayDeque::size).sum())
                         * OBJECT_BYTES
                 + origins.values().stream().mapToLong(RecentSends::heapBytes).sum()

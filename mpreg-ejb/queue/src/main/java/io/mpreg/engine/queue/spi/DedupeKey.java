@@ -1,7 +1,9 @@
 package io.mpreg.engine.queue.spi;
 
 import io.mpreg.api.Ulid;
+import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.MessageSeries;
+import io.mpreg.wire.transaction.DeliveryStamp;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Objects;
@@ -25,7 +27,8 @@ public sealed interface DedupeKey {
         GIVEN,
         FINGERPRINT,
         SERIES,
-        RECEIPT
+        RECEIPT,
+        STAMPED
     }
 
     /** Parses a stored key. */
@@ -34,6 +37,7 @@ public sealed interface DedupeKey {
             case MESSAGE_ID -> new MessageId(Ulid.parse(text));
             case GIVEN -> new Given(text);
             case SERIES -> new InSeries(Ulid.parse(text), MessageSeries.Rule.NEXT);
+            case STAMPED -> throw new IllegalArgumentException("a stamp is not stored as text");
             case RECEIPT -> {
                 ByteBuffer in = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
                 yield new Receipt(in.getLong(), in.getLong(), in.getLong());
@@ -111,6 +115,27 @@ public sealed interface DedupeKey {
             ByteBuffer out = ByteBuffer.allocate(3 * Long.BYTES);
             out.putLong(epoch).putLong(print).putLong(groups);
             return Base64.getUrlEncoder().withoutPadding().encodeToString(out.array());
+        }
+    }
+
+    /**
+     * A send of a source that may repeat it; see {@link UnsettledSends}.
+     *
+     * @param send its id at the source, which the id of its message need not be
+     */
+    record Stamped(DeliveryStamp stamp, Ulid send) implements DedupeKey {
+        @Override
+        public Kind kind() {
+            return Kind.STAMPED;
+        }
+
+        @Override
+        public String text() {
+            return send.toString();
+        }
+
+        public StoredMark mark(int queue) {
+            return new StoredMark(queue, this, send, Deadlines.NEVER);
         }
     }
 

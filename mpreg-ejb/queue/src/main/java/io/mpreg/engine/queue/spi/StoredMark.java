@@ -24,7 +24,12 @@ public record StoredMark(int queue, DedupeKey key, Ulid id, long until) {
     public StoredMark {
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(id, "id");
-        until = key.kind() == DedupeKey.Kind.SERIES ? Deadlines.NEVER : until;
+        if (key instanceof DedupeKey.Stamped stamped) {
+            id = stamped.send();
+            until = Deadlines.NEVER;
+        } else if (key.kind() == DedupeKey.Kind.SERIES) {
+            until = Deadlines.NEVER;
+        }
     }
 
     /** A series in a queue, which needs only its latest mark. */
@@ -49,6 +54,10 @@ public record StoredMark(int queue, DedupeKey key, Ulid id, long until) {
 
     public boolean isReceipt() {
         return key.kind() == DedupeKey.Kind.RECEIPT;
+    }
+
+    public boolean isStamped() {
+        return key.kind() == DedupeKey.Kind.STAMPED;
     }
 
     public boolean isOfSeries() {

@@ -11,6 +11,7 @@ import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredMark;
+import io.mpreg.engine.queue.spi.UnsettledSends;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.MessageSeries;
 import java.util.ArrayList;
@@ -48,6 +49,9 @@ public final class Deduplication {
 
     private @Nullable MergeReceipts receipts;
 
+    /** Null until the queue gets a stamped send. */
+    private @Nullable UnsettledSends<FirstSend> stamped;
+
     public Deduplication(QueueSettings settings) {
         this.dedupe = settings.dedupe();
         this.window = Deadlines.millis(settings.dedupeWindow());
@@ -63,6 +67,18 @@ public final class Deduplication {
             series = new SeriesKeys();
         }
         return series;
+    }
+
+    public UnsettledSends<FirstSend> stamped() {
+        if (stamped == null) {
+            stamped = new UnsettledSends<>(settled -> {});
+        }
+        return stamped;
+    }
+
+    /** Returns the marks of the stamped sends that are stored. */
+    List<StoredMark> stampedMarks(int queue) {
+        return stamped == null ? List.of() : stamped.marks(queue, FirstSend::isStored);
     }
 
     public MergeReceipts receipts() {
@@ -121,7 +137,10 @@ public final class Deduplication {
             if (key instanceof DedupeKey.InSeries place) {
                 return series().find(place);
             }
-            FirstSend held = pinned.get(key);
+            FirstSend held =
+                    key instanceof DedupeKey.Stamped send
+                            ? stamped().find(send.send())
+                            : pinned.get(key);
             if (held != null) {
                 return held;
             }
@@ -178,6 +197,8 @@ public final class Deduplication {
         for (DedupeKey key : keys) {
             if (key instanceof DedupeKey.InSeries place) {
                 series().add(place, first, !lasting.isEmpty());
+            } else if (key instanceof DedupeKey.Stamped send) {
+                stamped().add(send, first);
             } else if (lasting.contains(key)) {
                 // A pinned key blocks duplicates for as long as its message is in the queue. A dead
                 // letter gives up its keys, and pins them again when it is redriven. If another
@@ -193,6 +214,10 @@ public final class Deduplication {
     public void add(DedupeKey key, FirstSend first, long until, long now) {
         if (key instanceof DedupeKey.InSeries place) {
             series().end(place);
+            return;
+        }
+        if (key instanceof DedupeKey.Stamped send) {
+            stamped().add(send, first);
             return;
         }
         Mark before = recent.remove(key);
@@ -276,6 +301,8 @@ public final class Deduplication {
         for (DedupeKey key : keys) {
             if (key instanceof DedupeKey.InSeries place) {
                 series().withdraw(place, first);
+            } else if (key instanceof DedupeKey.Stamped send) {
+                stamped().withdraw(send, first);
             }
             unpin(key, first.id());
             removeRecent(key, first.id());
@@ -337,6 +364,10 @@ public final class Deduplication {
 
     /** The send that first used a key. Its duplicates wait for its outcome. */
     public record FirstSend(Ulid id, CompletableFuture<SendReceipt> outcome) {
+        boolean isStored() {
+            return outcome.isDone() && !outcome.isCompletedExceptionally();
+        }
+
         /** Returns a send that has already succeeded. */
         public static FirstSend known(Ulid id) {
             return new FirstSend(

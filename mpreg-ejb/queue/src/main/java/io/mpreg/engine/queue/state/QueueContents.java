@@ -74,9 +74,11 @@ public record QueueContents(List<Message> messages, List<StoredMark> marks) {
         Deduplication keys = state.deduplication();
         Map<Ulid, List<DedupeKey>> derived = new HashMap<>();
         all(state).forEach(copy -> derived.put(copy.id(), keys.windowed(copy.terms, copy.id())));
-        return Stream.concat(
-                        keys.openMarks(queue, state.now(), millis).stream(),
-                        keys.receipts().marks(queue, millis).stream())
+        return Stream.of(
+                        keys.openMarks(queue, state.now(), millis),
+                        keys.receipts().marks(queue, millis),
+                        keys.stampedMarks(queue))
+                .flatMap(List::stream)
                 .filter(mark -> !derived.getOrDefault(mark.id(), List.of()).contains(mark.key()))
                 .toList();
     }

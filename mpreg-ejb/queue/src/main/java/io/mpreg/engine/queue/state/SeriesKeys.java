@@ -1,7 +1,6 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.Ulid;
-import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.queue.spi.DedupeKey.InSeries;
 import io.mpreg.engine.queue.spi.StoredMark;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The progress of each {@link MessageSeries} in one queue. Guarded by the queue's lock. */
@@ -51,14 +49,9 @@ final class SeriesKeys {
         }
 
         void endAppended() {
-            while (appends && !open.isEmpty() && isStored(open.firstEntry().getValue())) {
+            while (appends && !open.isEmpty() && open.firstEntry().getValue().isStored()) {
                 end(open.pollFirstEntry().getKey());
             }
-        }
-
-        private static boolean isStored(FirstSend send) {
-            CompletableFuture<SendReceipt> outcome = send.outcome();
-            return outcome.isDone() && !outcome.isCompletedExceptionally();
         }
     }
 

@@ -207,6 +207,7 @@ public final class JournalStore implements QueueStore {
             finish(ref, ALL, Durability.OS, Progress.IGNORED);
         }
         work().streams.drop(queue);
+        work().marks.stamped.drop(queue);
     }
 
     @Override

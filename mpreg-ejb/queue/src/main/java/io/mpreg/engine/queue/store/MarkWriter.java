@@ -39,6 +39,7 @@ final class MarkWriter {
     private final Journal journal;
     private final Platform platform;
     final SeriesMarks series;
+    final StampedMarks stamped;
     private final Shelf keys = new Shelf(MAX_MARKS);
     private final Map<Integer, Shelf> receipts = new ConcurrentHashMap<>();
 
@@ -47,6 +48,7 @@ final class MarkWriter {
         this.journal = journal;
         this.platform = platform;
         this.series = new SeriesMarks(journal, work::discard);
+        this.stamped = new StampedMarks(journal, work::discard);
     }
 
     /** Registers a record of the journal. */
@@ -66,13 +68,16 @@ final class MarkWriter {
      * @throws io.mpreg.api.MpregException if the journal refuses them
      */
     void write(List<StoredMark> marks, SyncLevel level) {
-        List<StoredMark> expiring = marks;
-        if (marks.stream().anyMatch(StoredMark::isOfSeries)) {
-            marks.stream()
-                    .filter(StoredMark::isOfSeries)
-                    .forEach(mark -> series.write(mark, level));
-            expiring = marks.stream().filter(mark -> !mark.isOfSeries()).toList();
+        List<StoredMark> expiring = new ArrayList<>(0);
+        List<StoredMark> stamps = new ArrayList<>(0);
+        for (StoredMark mark : marks) {
+            if (mark.isOfSeries()) {
+                series.write(mark, level);
+            } else {
+                (mark.isStamped() ? stamps : expiring).add(mark);
+            }
         }
+        stamped.write(stamps);
         if (expiring.stream().anyMatch(StoredMark::isReceipt)) {
             expiring.stream()
                     .collect(Collectors.groupingBy(StoredMark::pool))

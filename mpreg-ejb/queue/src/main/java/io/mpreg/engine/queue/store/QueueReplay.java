@@ -7,6 +7,7 @@ import io.mpreg.engine.journal.Journal;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.ReplayListener;
 import io.mpreg.engine.journal.spi.SyncLevel;
+import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.QueueStore.Recovery;
@@ -15,11 +16,13 @@ import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.UnsettledSends;
 import java.lang.System.Logger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,6 +41,11 @@ final class QueueReplay implements ReplayListener {
     private final Map<StoredMark.Pool, List<StoredMark>> marks = new LinkedHashMap<>();
     private final List<MarkWriter.Kept> markRecords = new ArrayList<>();
     private final Map<Long, StoredMark> seriesRecords = new LinkedHashMap<>();
+    private final Map<Long, List<StoredMark>> stampedRecords = new LinkedHashMap<>();
+
+    /** By queue, the stamped sends within the records of messages. */
+    private final Map<Integer, UnsettledSends<Boolean>> carriedStamps = new HashMap<>();
+
     private final List<Long> superseded = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
     private final StreamReplay streams = new StreamReplay();
@@ -62,7 +70,7 @@ final class QueueReplay implements ReplayListener {
                 messages.add(entry.sequence(), entry.position(), found);
                 latest = Math.max(latest, found.head().sentAt());
                 if (found.marked()) {
-                    remember(carried, MessageRecord.mark(entry.header()));
+                    carry(MessageRecord.mark(entry.header()));
                 }
                 if (found.replaced() != 0) {
                     replaced.computeIfAbsent(found.replaced(), s -> new ArrayList<>())
@@ -99,11 +107,25 @@ final class QueueReplay implements ReplayListener {
             seriesRecords.put(position, found.get(0));
             return;
         }
+        if (!found.isEmpty() && found.get(0).isStamped()) {
+            stampedRecords.put(position, found);
+            return;
+        }
         long until = found.stream().mapToLong(StoredMark::until).max().orElse(0);
         StoredMark.Pool pool =
                 found.isEmpty() ? new StoredMark.Pool(0, false) : found.get(0).pool();
         markRecords.add(new MarkWriter.Kept(position, found.size(), until, pool));
         found.forEach(this::remember);
+    }
+
+    private void carry(StoredMark mark) {
+        if (mark.key() instanceof DedupeKey.Stamped key) {
+            carriedStamps
+                    .computeIfAbsent(mark.queue(), any -> new UnsettledSends<>(gone -> {}))
+                    .add(key, true);
+        } else {
+            remember(carried, mark);
+        }
     }
 
     private void remember(StoredMark mark) {
@@ -169,10 +191,13 @@ final class QueueReplay implements ReplayListener {
                         mark -> {
                             if (mark.isOfSeries()) {
                                 recovery.mark(mark);
+                            } else if (mark.isStamped()) {
+                                carry(mark);
                             } else {
                                 remember(mark);
                             }
                         });
+        presentStamps(recovery, work);
         seriesRecords.values().forEach(recovery::mark);
         seriesRecords.forEach(work.marks.series::known);
         carried.forEach((pool, some) -> completeMarks(work, pool, some, elapsed.now()));
@@ -230,8 +255,32 @@ final class QueueReplay implements ReplayListener {
         missing.removeIf(mark -> mark.until() <= now);
         marks.getOrDefault(pool, List.of()).forEach(missing::remove);
         missing.forEach(this::remember);
+        writeMissing(work, List.copyOf(missing));
+    }
+
+    private void presentStamps(Recovery recovery, OpenJournal work) {
+        Set<Integer> deleted = new HashSet<>();
+        stampedRecords.forEach(
+                (position, some) -> {
+                    work.marks.stamped.known(position, some);
+                    some.forEach(recovery::mark);
+                    some.forEach(mark -> deleted.add(mark.queue()));
+                });
+        deleted.removeAll(queues.keySet());
+        deleted.forEach(work.marks.stamped::drop);
+        carriedStamps.keySet().retainAll(queues.keySet());
+        carriedStamps.forEach(
+                (queue, sends) -> {
+                    List<StoredMark> missing = sends.marks(queue, any -> true);
+                    missing.removeIf(work.marks.stamped::has);
+                    missing.forEach(recovery::mark);
+                    writeMissing(work, missing);
+                });
+    }
+
+    private static void writeMissing(OpenJournal work, List<StoredMark> missing) {
         try {
-            work.marks.write(List.copyOf(missing), SyncLevel.DISK);
+            work.marks.write(missing, SyncLevel.DISK);
         } catch (MpregException full) {
             // The journal has no room for the records of the deduplication marks. The node must
             // start anyway, so go on. The marks still apply from memory, and the next start finds

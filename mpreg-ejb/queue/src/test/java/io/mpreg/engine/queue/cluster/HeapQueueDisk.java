@@ -44,9 +44,6 @@ public final class HeapQueueDisk {
     /** The number of messages at which the disk refuses more. */
     public int capacity = Integer.MAX_VALUE;
 
-    /** The atomic writes that have asked for a force. */
-    public int forcedBatches;
-
     /** The number of further messages that the disk takes. */
     int refusesAfter = Integer.MAX_VALUE;
 
@@ -134,7 +131,6 @@ public final class HeapQueueDisk {
         @Override
         public long[] putAll(
                 long batch, List<StoredMessage> sent, List<byte[]> more, Durability level) {
-            forcedBatches += level == Durability.DISK ? 1 : 0;
             return LongStream.concat(
                             LongStream.of(QueueStore.super.putAll(batch, sent, List.of(), level)),
                             LongStream.of(putNotesAhead(more)))

@@ -164,12 +164,12 @@ public final class OrderedSender implements OrderedSends {
         if (!queues.isShared(name)) {
             return writeAll(name, batch, SendOptions.PLAIN);
         }
+        SendBatch ordered = new SendBatch(name, 0, 0, true, batch);
         CompletableFuture<Boolean> over = new CompletableFuture<>();
         CompletableFuture<?> before = offers.put(name, over);
         return (before == null
-                        ? queues.parking().offer(name, batch)
-                        : before.thenComposeAsync(
-                                done -> queues.parking().offer(name, batch), workers))
+                        ? queues.parking().offer(ordered)
+                        : before.thenComposeAsync(done -> queues.parking().offer(ordered), workers))
                 .whenComplete(
                         (taken, failure) -> {
                             offers.remove(name, over);

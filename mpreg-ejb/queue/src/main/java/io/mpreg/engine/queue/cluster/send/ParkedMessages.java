@@ -338,7 +338,8 @@ final class ParkedMessages implements SendForwarder.Route {
                             item.repeat(),
                             firstSender,
                             (forwarder.position() + items.size() < forcedUntil || item.forced())
-                                    && !(send.additional() && TemporaryQueue.isTemporary(target))));
+                                    && !(send.additional() && TemporaryQueue.isTemporary(target)),
+                            item.stamp()));
         }
         return parking.carrier.send(owner, new SendBatch(target, 0, 0, true, items));
     }

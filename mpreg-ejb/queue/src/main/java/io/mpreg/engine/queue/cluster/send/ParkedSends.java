@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.cluster.send;
 
 import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.queue.spi.client.InheritedSend;
 import java.util.Collection;
 import java.util.Iterator;
@@ -25,7 +26,12 @@ public interface ParkedSends {
     }
 
     /** Offers a batch to the owner of a shared queue, unless parked sends are ahead of it. */
-    default CompletableFuture<List<SendOutcome>> offer(String target, List<SendBatch.Item> items) {
+    default CompletableFuture<List<SendOutcome>> offer(SendBatch batch) {
+        throw new IllegalStateException("a node that is alone shares no queue");
+    }
+
+    /** Stores a send for a shared queue on this node, which forwards it. */
+    default CompletableFuture<SendReceipt> park(String target, SendBatch.Item item) {
         throw new IllegalStateException("a node that is alone shares no queue");
     }
 

@@ -101,7 +101,14 @@ public final class Parking implements ParkedSends {
     }
 
     private static QueueSend wrap(SendBatch.Item item, Headers marks) {
-        Payload bytes = new Payload(CONTENT_TYPE, BinaryWriter.record(item::write));
+        Payload bytes =
+                new Payload(
+                        CONTENT_TYPE,
+                        BinaryWriter.record(
+                                out -> {
+                                    item.write(out);
+                                    item.stamp().ifPresent(any -> item.writeStamp(out));
+                                }));
         return new QueueSend(
                 item.send().id(),
                 wrapped(item.send().content(), marks, bytes),
@@ -282,7 +289,8 @@ public final class Parking implements ParkedSends {
         return parked;
     }
 
-    CompletableFuture<SendReceipt> park(String target, SendBatch.Item item) {
+    @Override
+    public CompletableFuture<SendReceipt> park(String target, SendBatch.Item item) {
         try {
             return pin(target).add(wrap(item, Headers.NONE));
         } catch (MpregException e) {
@@ -291,7 +299,8 @@ public final class Parking implements ParkedSends {
     }
 
     @Override
-    public CompletableFuture<List<SendOutcome>> offer(String target, List<SendBatch.Item> items) {
+    public CompletableFuture<List<SendOutcome>> offer(SendBatch batch) {
+        String target = batch.queue();
         QueueLocation location = directory.locate(target);
         Member owner = location.owner();
         if (owner == null || isAhead(target)) {
@@ -301,7 +310,7 @@ public final class Parking implements ParkedSends {
                                     ? new SendOutcome(null, location.refusal(target, false), false)
                                     : SendOutcome.NOT_TAKEN));
         }
-        return carrier.send(owner, new SendBatch(target, 0, 0, true, items));
+        return carrier.send(owner, batch);
     }
 
     @Override

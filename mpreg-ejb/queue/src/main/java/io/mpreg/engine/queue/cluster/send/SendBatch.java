@@ -1,11 +1,14 @@
 package io.mpreg.engine.queue.cluster.send;
 
+import io.mpreg.api.Ulid;
 import io.mpreg.engine.queue.cluster.directory.OwnerCodec;
 import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.transaction.DeliveryStamp;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,8 +20,16 @@ import java.util.Optional;
  *
  * @param sequence the position in the epoch, from 0
  * @param parked true for parked messages, of which none may overtake a refused one
+ * @param ofSource true if its source repeats it, through any node. It then belongs to no epoch, and
+ *     the queue refuses it if its stamps are superseded
  */
-record SendBatch(String queue, long epoch, long sequence, boolean parked, List<Item> items) {
+record SendBatch(
+        String queue,
+        long epoch,
+        long sequence,
+        boolean parked,
+        boolean ofSource,
+        List<Item> items) {
     static final int MAX_ITEMS = 256;
 
     /**
@@ -26,6 +37,15 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
      * starts a marking cycle for an array in a small heap.
      */
     static final int FULL_BYTES = 224 << 10;
+
+    SendBatch(String queue, long epoch, long sequence, boolean parked, List<Item> items) {
+        this(queue, epoch, sequence, parked, false, items);
+    }
+
+    /** Returns a batch of stamped sends, of which none may overtake a refused one. */
+    static SendBatch ofSource(String queue, List<Item> items) {
+        return new SendBatch(queue, 0, 0, true, true, items);
+    }
 
     /**
      * A send.
@@ -35,8 +55,14 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
      *     {@code repeat}, the replicas look for such an attempt only once the queue has room
      * @param forced true if even a full queue takes it: it is an admitted copy of a fan-out, or it
      *     is confirmed and its node leaves
+     * @param stamp the key by which its queue recognises it
      */
-    record Item(QueueSend send, boolean repeat, Optional<String> firstSender, boolean forced) {
+    record Item(
+            QueueSend send,
+            boolean repeat,
+            Optional<String> firstSender,
+            boolean forced,
+            Optional<DedupeKey.Stamped> stamp) {
         private static final int OWN_LIFE = 1;
         private static final int RESENT = 2;
         private static final int REPEAT = 4;
@@ -50,8 +76,28 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
             this(send, repeat, Optional.empty(), false);
         }
 
+        Item(QueueSend send, boolean repeat, Optional<String> firstSender, boolean forced) {
+            this(send, repeat, firstSender, forced, Optional.empty());
+        }
+
         Item repeated() {
-            return new Item(send, true, firstSender, forced);
+            return new Item(send, true, firstSender, forced, stamp);
+        }
+
+        /** Writes the stamp, which follows all fields that a release before 0.6 reads. */
+        void writeStamp(BinaryWriter out) {
+            out.flag(stamp.isPresent());
+            stamp.ifPresent(key -> key.stamp().write(out.ulid(key.send())));
+        }
+
+        /** Returns this item with the stamp that follows, if any does. */
+        Item readStamp(BinaryReader in) {
+            if (!in.hasMoreFields() || !in.flag()) {
+                return this;
+            }
+            Ulid id = in.ulid();
+            DedupeKey.Stamped key = new DedupeKey.Stamped(DeliveryStamp.read(in), id);
+            return new Item(send, repeat, firstSender, forced, Optional.of(key));
         }
 
         /*
@@ -114,6 +160,10 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
                     out.number(millis).number(items.size());
                     items.forEach(item -> item.write(out));
                     out.text(queue).number(epoch).number(sequence).flag(parked);
+                    if (items.stream().anyMatch(item -> item.stamp.isPresent())) {
+                        out.flag(ofSource);
+                        items.forEach(item -> item.writeStamp(out));
+                    }
                 });
     }
 
@@ -124,7 +174,13 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
         for (long i = in.number(); i > 0; i--) {
             items.add(Item.read(in, ahead));
         }
-        return new SendBatch(in.text(), in.number(), in.number(), in.flag(), items);
+        String queue = in.text();
+        long epoch = in.number();
+        long sequence = in.number();
+        boolean parked = in.flag();
+        boolean ofSource = in.hasMoreFields() && in.flag();
+        items.replaceAll(item -> item.readStamp(in));
+        return new SendBatch(queue, epoch, sequence, parked, ofSource, items);
     }
 
     /** Returns the same outcome for each send. */

@@ -54,7 +54,7 @@ final class SendIntake {
 
     /** Writes a batch, and returns an outcome for each send. It may wait for room in the store. */
     CompletableFuture<List<SendOutcome>> write(SendBatch batch) {
-        if (!begin(batch)) {
+        if (!batch.ofSource() && !begin(batch)) {
             return CompletableFuture.completedFuture(batch.all(SendOutcome.NOT_TAKEN));
         }
         SendOutcome[] outcomes = new SendOutcome[batch.items().size()];
@@ -104,7 +104,9 @@ final class SendIntake {
                     // It is written as a repeat, which no limit refuses.
                     queue.writer().checkRoom(item.send());
                 }
-                SendOrigin origin = item.repeat() || deposited ? repeatedBy(item) : first;
+                SendOrigin origin =
+                        (item.repeat() || deposited ? repeatedBy(item) : first)
+                                .with(item.stamp().orElse(null), batch.ofSource());
                 CompletableFuture<SendReceipt> written =
                         item.forced()
                                 ? item.send().writeBeyondLimits(queue, origin)
@@ -159,10 +161,15 @@ final class SendIntake {
     }
 
     private synchronized void endEpoch(SendBatch batch) {
-        position(batch).next = 0;
+        if (!batch.ofSource()) {
+            position(batch).next = 0;
+        }
     }
 
     private synchronized void end(SendBatch batch, SendOutcome[] outcomes) {
+        if (batch.ofSource()) {
+            return;
+        }
         position(batch).open--;
         for (int i = 0; i < outcomes.length && !replicated; i++) {
             SendReceipt receipt = outcomes[i].receipt();

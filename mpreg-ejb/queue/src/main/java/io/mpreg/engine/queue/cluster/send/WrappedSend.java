@@ -31,7 +31,7 @@ public final class WrappedSend {
                 QueueKind.of(waitingQueue) == QueueKind.PARKED
                         ? waitingQueue.substring(OwnerSettings.PARKED.length())
                         : in.text(),
-                SendBatch.Item.read(in, 0));
+                SendBatch.Item.read(in, 0).readStamp(in));
     }
 
     public String queue() {

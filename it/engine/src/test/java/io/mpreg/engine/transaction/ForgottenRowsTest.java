@@ -19,21 +19,19 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * An outbox's message for a replicated queue waits only for the force of the replicas, because its
- * row stays until then. With the commits of sender and consumer, that makes three forces in a row.
+ * A node of 0.5.0 has not forced an outbox's message on its way to a replicated queue. So after a
+ * power loss and an upgrade it can lack a row that the replicas have.
  */
-class OutboxForcesTest {
+class ForgottenRowsTest {
     private final OwnerSteps lab = new OwnerSteps(1);
 
     @BeforeEach
     void create() {
         lab.at("a").create(QueueSpec.builder("q").replicas(3).maxDepth(3).build());
-        lab.at("a").create(QueueSpec.named("single"));
     }
 
     @AfterEach
@@ -41,45 +39,14 @@ class OutboxForcesTest {
         lab.close();
     }
 
-    private DeferredOperation row(String queue, QueueMessage message, Duration lead) {
-        Instant now = Instant.ofEpochMilli(lab.platform("c").clock().millis());
-        return new DeferredOperations(Codecs.plain(), Clock.fixed(now.plus(lead), ZoneOffset.UTC))
-                .send(queue, message);
-    }
-
     private DeferredOperation row(int value) {
-        return row("q", QueueMessage.of(value), Duration.ZERO);
+        Instant now = Instant.ofEpochMilli(lab.platform("c").clock().millis());
+        return new DeferredOperations(Codecs.plain(), Clock.fixed(now, ZoneOffset.UTC))
+                .send("q", QueueMessage.of(value));
     }
 
     private Map<Ulid, MpregException> deliver(DeferredOperation... rows) {
         return lab.client("c").transactions().deliver(List.of(rows));
-    }
-
-    private int forces(DeferredOperation... rows) {
-        HeapQueueDisk disk = lab.disks().queues.get("c");
-        int before = disk.forcedBatches;
-        deliver(rows);
-        return disk.forcedBatches - before;
-    }
-
-    @Test
-    void theSendersNodeForcesNothingForAReplicatedQueue() {
-        assertThat(forces(row(0), row(1))).isZero();
-        assertThat(lab.waiting("a", "q")).containsExactly(0, 1);
-    }
-
-    @Test
-    void itForcesWhatItAloneHas() {
-        assertThat(forces(row(0), row("single", QueueMessage.of(1), Duration.ZERO))).isOne();
-        assertThat(forces(row(1), row(2), row(3))).as("a message that stays parked").isOne();
-    }
-
-    @Test
-    void itForcesWhatTheReplicasCouldNotRecogniseLater() {
-        assertThat(forces(row("q", QueueMessage.of(0), Duration.ofHours(1)))).isOne();
-        QueueMessage named = QueueMessage.of(1).messageId(row(0).id());
-        assertThat(forces(row("q", named, Duration.ZERO), row("q", named, Duration.ZERO))).isOne();
-        assertThat(lab.waiting("a", "q")).containsExactly(0, 1, 1);
     }
 
     @ParameterizedTest
