@@ -115,7 +115,7 @@ class ApiRulesTest {
     static final ArchRule jdbcMayBeAbsent =
             noClasses()
                     .that()
-                    .resideOutsideOfPackage("io.mpreg.api.cdi.outbox")
+                    .resideOutsideOfPackage("io.mpreg.api.cdi.outbox..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage("java.sql..", "javax.sql..");

@@ -142,6 +142,19 @@ public enum EditionOption {
     TEST_PERSISTENCE(false, false, false, true, true),
 
     /**
+     * An outbox row that waits for another server's row with its ordering key holds back only that
+     * key. If false, the server's later rows for the same queue or topic wait too.
+     */
+    OUTBOX_PASSES_KEYS(false, false, false, false, true),
+
+    /**
+     * The plain publications in the outbox of a server that is down or cut off follow within
+     * seconds, so a subscriber may get one twice. If false, they wait for {@code
+     * mpreg.client.outbox-takeover}.
+     */
+    OUTBOX_TAKES_PLAIN(false, false, false, false, true),
+
+    /**
      * A persistent name that has had no subscriber for a day becomes an orphan. If false, it
      * refuses guaranteed publications for as long as it is full.
      */

@@ -243,6 +243,7 @@ public record ApplicationSettings(
                     text(TransactionSettings.OUTBOX),
                     outboxTime(
                             TransactionSettings.TAKEOVER, TransactionSettings.DEFAULTS.takeover()),
+                    text(TransactionSettings.TAKEOVER).isPresent(),
                     outboxTime(
                             TransactionSettings.RETENTION,
                             TransactionSettings.DEFAULTS.retention()));

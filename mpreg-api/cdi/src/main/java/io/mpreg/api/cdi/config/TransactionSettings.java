@@ -10,13 +10,15 @@ import java.util.Optional;
  *
  * @param mode the mode; empty for {@code WARN}
  * @param outbox the JNDI name of the data source with outbox and inbox
- * @param takeover the age at which this server relays the outbox rows of other servers
+ * @param takeover the value of {@link #TAKEOVER}
+ * @param takeoverIsSet true if the user has given that
  * @param retention the time for which the inbox remembers a message
  */
 public record TransactionSettings(
         Optional<TransactionMode> mode,
         Optional<String> outbox,
         Duration takeover,
+        boolean takeoverIsSet,
         Duration retention) {
 
     /**
@@ -34,7 +36,12 @@ public record TransactionSettings(
      */
     public static final String OUTBOX = "mpreg.client.outbox";
 
-    /** The age at which a server relays another server's outbox rows. */
+    /**
+     * The time for which outbox rows wait for a server that is down or cut off, before another
+     * relays them. If you set it, all rows wait that long. Otherwise only those do that no other
+     * node would recognise, and the others follow within seconds. See {@code
+     * docs/how-to/transactions.md#takeover}.
+     */
     static final String TAKEOVER = "mpreg.client.outbox-takeover";
 
     /**
@@ -49,7 +56,7 @@ public record TransactionSettings(
     /** The settings of an application that sets no key. */
     public static final TransactionSettings DEFAULTS =
             new TransactionSettings(
-                    Optional.empty(), Optional.empty(), DEFAULT_TAKEOVER, DEFAULT_RETENTION);
+                    Optional.empty(), Optional.empty(), DEFAULT_TAKEOVER, false, DEFAULT_RETENTION);
 
     static final List<String> KEYS = List.of(MODE, OUTBOX, TAKEOVER, RETENTION);
 }

@@ -17,10 +17,10 @@ import io.mpreg.client.Receivers;
 import io.mpreg.wire.name.SegmentMatcher;
 import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.EarlyDeclaration;
+import io.mpreg.wire.transaction.RowDelivery;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -298,16 +298,16 @@ public final class Prerequisites implements Receivers.Channels {
         if (missing.isEmpty() && isByTopic(row)) {
             tryOtherGroups();
         }
-        return missing.stream()
-                .findFirst()
-                .map(
-                        one ->
-                                MpregException.of(
-                                        ErrorCode.UNAVAILABLE,
-                                        "the application has yet to make "
-                                                + one.description
-                                                + Objects.requireNonNullElse(
-                                                        one.postponement, "")));
+        return missing.stream().findFirst().map(Prerequisites::refusal);
+    }
+
+    /* Only a node that cannot make it leaves the row to other servers. */
+    private static MpregException refusal(Prerequisite missing) {
+        String reason = "the application has yet to make " + missing.description;
+        String cause = missing.postponement;
+        return cause == null
+                ? RowDelivery.tooEarly(reason)
+                : MpregException.of(ErrorCode.UNAVAILABLE, reason + cause);
     }
 
     private void retryInBackground(Prerequisite one) {

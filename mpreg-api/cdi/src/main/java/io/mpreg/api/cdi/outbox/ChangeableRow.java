@@ -4,7 +4,6 @@ import io.mpreg.api.cdi.outbox.OutboxRow.Head;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import java.sql.PreparedStatement;
-import java.util.List;
 
 /**
  * A row of the outbox that its open transaction can still change.
@@ -37,13 +36,11 @@ public final class ChangeableRow {
     }
 
     public void delete() {
-        database.joined(
-                connection ->
-                        table.delete(connection, database.dialect(), List.of(head.sequence())));
+        database.joined(connection -> table.delete(connection, head.sequence()));
         memory.remove(head.sequence());
     }
 
-    /** Replaces the operation by one with the same id and destination. */
+    /** Replaces the operation by one with the same id, destination and key. */
     public void rewrite(DeferredOperation operation) {
         byte[] body = operation.toBytes();
         database.joined(

@@ -152,6 +152,43 @@ final class Database {
         }
     }
 
+    /**
+     * Runs statements that commit one by one, so that this server leaves no lock behind if it falls
+     * silent. The calling thread must have no JTA transaction.
+     */
+    <T> T single(Work<T> work) {
+        try (Connection connection = connect()) {
+            if (!lowersIsolation || dialect != Dialect.POSTGRESQL) {
+                return committingEach(connection, work);
+            }
+        } catch (SQLException e) {
+            throw failed(e);
+        }
+        // Only a transaction can have a lower level there. The database ends it after a silence.
+        return local(
+                connection -> {
+                    try (Statement statement = connection.createStatement()) {
+                        statement.execute("SET LOCAL idle_in_transaction_session_timeout = 2000");
+                    }
+                    return work.run(connection);
+                });
+    }
+
+    private <T> T committingEach(Connection connection, Work<T> work) throws SQLException {
+        if (!connection.getAutoCommit()) {
+            connection.setAutoCommit(true);
+        }
+        if (!changesSession()) {
+            return work.run(connection);
+        }
+        connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+        try {
+            return work.run(connection);
+        } finally {
+            connection.setTransactionIsolation(isolation);
+        }
+    }
+
     /* JDBC sets the level of the session, which a pooler such as PgBouncer gives to other clients. */
     private boolean changesSession() {
         return lowersIsolation && dialect != Dialect.POSTGRESQL;

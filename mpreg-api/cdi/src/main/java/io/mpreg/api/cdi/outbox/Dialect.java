@@ -78,6 +78,28 @@ enum Dialect {
         };
     }
 
+    /** Returns the expression for some characters of a column, of which the first is 1. */
+    String part(String column, int first, int length) {
+        return switch (this) {
+            case H2, POSTGRESQL, MYSQL, DERBY, ORACLE, DB2 ->
+                    "SUBSTR(" + column + ", " + first + ", " + length + ")";
+            case SQL_SERVER -> "SUBSTRING(" + column + ", " + first + ", " + length + ")";
+            case OTHER -> "SUBSTRING(" + column + " FROM " + first + " FOR " + length + ")";
+        };
+    }
+
+    /** Returns the start of a condition by which a commit does not wait for the disk, if any. */
+    String unforced() {
+        return this == POSTGRESQL
+                ? "(SELECT set_config('synchronous_commit', 'off', true)) IS NOT NULL AND "
+                : "";
+    }
+
+    /** Returns whether a change of a list of keys is known to wait for no other row. */
+    boolean findsListsByKey() {
+        return createsTables() || this == ORACLE;
+    }
+
     /** Returns the length of a text in the unit of this database's text columns. */
     int length(String text) {
         return switch (this) {

@@ -1,6 +1,7 @@
 package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.cdi.outbox.OutboxRow.Head;
+import io.mpreg.api.cdi.outbox.WriterRows.Waiting;
 import io.mpreg.api.spi.Backoff;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -16,10 +17,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The search for the next rows of a relay, past the destinations that wait. The database leaves out
- * their rows, and a row never comes before an earlier one for its destination.
+ * The search for the next rows of a relay, past the destinations and keys that wait. The database
+ * leaves out their rows, and a row comes before no other earlier one for its destination.
  *
  * <p>A query can name only some destinations, but each workflow is one. When more wait, the outbox
  * is <em>crowded</em>, and the search turns around: it names the <em>open</em> destinations, and
@@ -33,6 +35,11 @@ final class DueRows {
     private static final Backoff PAUSES = new Backoff(2, 500);
     private static final int MAX_WAITS = 100;
 
+    /** The keys that wait by themselves, and their destinations. A further key stops its own. */
+    private static final int MAX_KEYS = 256;
+
+    private static final int MAX_KEY_DESTINATIONS = 32;
+
     /** Room for the ended waits, one batch of new rows and one of the sweep. */
     private static final int MAX_OPEN = MAX_WAITS + 2 * OutboxTable.BATCH_ROWS;
 
@@ -41,10 +48,10 @@ final class DueRows {
 
     private static final Wait REFUSED = new Wait(-1, 0, Long.MAX_VALUE);
 
-    private final Database database;
-    private final OutboxTable table;
+    private final WriterRows table;
     private final LongSupplier millis;
     private final Map<String, Wait> waits = new LinkedHashMap<>();
+    private final Map<Key, Wait> keyWaits = new LinkedHashMap<>();
     private final Set<String> open = new LinkedHashSet<>();
     private long released = Long.MIN_VALUE;
     private boolean crowded;
@@ -56,33 +63,43 @@ final class DueRows {
     /** The rows that the sweep may open: one batch for each release, and more while they go. */
     private int credit;
 
+    /** The rows of one key for one destination. */
+    private record Key(String destination, String origin) {}
+
     /** The pause of a destination, which doubles while the same row is the first to wait. */
     private record Wait(long sequence, long pauseMs, long until) {}
 
-    DueRows(Database database, OutboxTable table, LongSupplier millis) {
-        this.database = database;
+    DueRows(WriterRows table, LongSupplier millis) {
         this.table = table;
         this.millis = millis;
     }
 
     /** Returns the oldest rows that may go; no rows to ask again, and empty if nothing is due. */
-    Optional<List<Head>> next(Connection connection, boolean takesOver, int limit, long now)
-            throws SQLException {
-        Set<String> waiting = new HashSet<>();
+    Optional<List<Head>> next(Connection connection, int limit, long now) throws SQLException {
+        Waiting waiting = new Waiting(new HashSet<>(), new TreeMap<>());
         waits.forEach(
                 (destination, wait) -> {
                     if (wait.until > now) {
-                        waiting.add(destination);
+                        waiting.destinations().add(destination);
                     } else {
                         open(destination);
                     }
                 });
-        Dialect dialect = database.dialect();
+        keyWaits.forEach(
+                (key, wait) -> {
+                    if (wait.until > now) {
+                        waiting.keys()
+                                .computeIfAbsent(key.destination, any -> new HashSet<>())
+                                .add(key.origin);
+                    } else {
+                        open(key.destination);
+                    }
+                });
         if (!crowded) {
-            return Optional.of(table.due(connection, dialect, takesOver, waiting, limit))
+            return Optional.of(table.due(connection, waiting, limit))
                     .filter(rows -> !rows.isEmpty());
         }
-        List<Head> found = table.untriedOrFor(connection, dialect, takesOver, open, waiting, limit);
+        List<Head> found = table.untriedOrFor(connection, open, waiting, limit);
         // Any other destination may have earlier rows that this search has left out.
         List<Head> rows =
                 found.stream().takeWhile(row -> open.contains(row.destination())).toList();
@@ -90,14 +107,14 @@ final class DueRows {
             closeBeyond(IDLE_OPEN);
         } else if (rows.isEmpty()) {
             // They count as tried now, so each opens its destination only once.
-            table.lock(connection, dialect, found);
+            new RowChanges(table.database().dialect()).markTried(connection, found);
         }
         (rows.isEmpty() ? found : rows).forEach(row -> open(row.destination()));
         boolean sweeps =
                 credit >= OutboxTable.BATCH_ROWS
                         && (found.isEmpty() || found.get(0).sequence() > swept);
         if (sweeps) {
-            sweep(table.dueAfter(connection, dialect, takesOver, swept, waiting));
+            sweep(table.dueAfter(connection, swept, waiting));
         }
         return found.isEmpty() && !sweeps ? Optional.empty() : Optional.of(rows);
     }
@@ -124,6 +141,16 @@ final class DueRows {
         }
     }
 
+    /** Notes that refused rows have had their try, so that a crowded search leaves them out. */
+    void tried(List<Head> rows) {
+        Database database = table.database();
+        database.single(
+                connection -> {
+                    new RowChanges(database.dialect()).markTried(connection, rows);
+                    return true;
+                });
+    }
+
     /** Notes that a row has left the table. */
     void finished(Head row) {
         credit += row.sequence() <= swept ? 2 : 0;
@@ -136,7 +163,11 @@ final class DueRows {
 
     /** Returns whether a search may leave rows out. */
     boolean passesRows(long now) {
-        return crowded || waits.values().stream().anyMatch(wait -> wait.until > now);
+        return crowded || allWaits().anyMatch(wait -> wait.until > now);
+    }
+
+    private Stream<Wait> allWaits() {
+        return Stream.concat(waits.values().stream(), keyWaits.values().stream());
     }
 
     boolean hasRefused() {
@@ -154,9 +185,43 @@ final class DueRows {
 
     /** Lets the destination of a row wait briefly for an earlier row with its key. */
     void pause(Head row) {
-        Wait last = waits.getOrDefault(row.destination(), REFUSED);
+        add(row.destination(), after(waits.getOrDefault(row.destination(), REFUSED), row));
+    }
+
+    /** Lets only the key of a row wait in that way; returns false if too many keys do. */
+    boolean pauseKey(Head row) {
+        Key key = new Key(row.destination(), row.origin());
+        long now = millis.getAsLong();
+        Wait last = keyWaits.get(key);
+        if (last == null && !hasRoomFor(key)) {
+            keyWaits.values().removeIf(wait -> wait.until <= now);
+            if (!hasRoomFor(key)) {
+                return false;
+            }
+        }
+        if (last == null || last.until <= now) {
+            keyWaits.put(key, after(last == null ? REFUSED : last, row));
+        }
+        return true;
+    }
+
+    private boolean hasRoomFor(Key key) {
+        return keyWaits.size() < MAX_KEYS
+                && Stream.concat(keyWaits.keySet().stream(), Stream.of(key))
+                                .map(Key::destination)
+                                .distinct()
+                                .count()
+                        <= MAX_KEY_DESTINATIONS;
+    }
+
+    /** Returns whether the rows of an origin wait for a destination by their key alone. */
+    boolean waitsForKey(String destination, String origin) {
+        return keyWaits.containsKey(new Key(destination, origin));
+    }
+
+    private Wait after(Wait last, Head row) {
         long pauseMs = PAUSES.after(last.sequence == row.sequence() ? last.pauseMs : 0);
-        add(row.destination(), new Wait(row.sequence(), pauseMs, millis.getAsLong() + pauseMs));
+        return new Wait(row.sequence(), pauseMs, millis.getAsLong() + pauseMs);
     }
 
     private void add(String destination, Wait wait) {
@@ -191,6 +256,7 @@ final class DueRows {
     /** Makes the rows of the refused destinations due again. */
     void release() {
         waits.values().removeIf(wait -> wait.until <= released);
+        keyWaits.values().removeIf(wait -> wait.until <= released);
         released = millis.getAsLong();
         waits.replaceAll(
                 (destination, wait) -> wait.equals(REFUSED) ? new Wait(-1, 0, released) : wait);
@@ -199,7 +265,7 @@ final class DueRows {
 
     /** Returns the milliseconds until the next pause ends. */
     long nextMs(long now) {
-        return waits.values().stream()
+        return allWaits()
                 .filter(wait -> wait.until > now && !wait.equals(REFUSED))
                 .mapToLong(wait -> wait.until - now)
                 .min()

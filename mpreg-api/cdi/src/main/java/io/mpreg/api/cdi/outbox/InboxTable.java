@@ -190,6 +190,11 @@ record InboxTable(InstantSource clock, Duration retention) {
         }
     }
 
+    /** Returns whether a purge changes the table with one statement, and needs no transaction. */
+    static boolean purgesAtOnce(Dialect dialect) {
+        return dialect == Dialect.POSTGRESQL || dialect == Dialect.MYSQL;
+    }
+
     /** Deletes the oldest expired rows, and returns whether there may be more. */
     boolean purge(Connection connection, Dialect dialect) throws SQLException {
         long now = clock.millis();
@@ -215,6 +220,20 @@ record InboxTable(InstantSource clock, Duration retention) {
         List<Key> expired = expired(connection, dialect, now);
         if (expired.isEmpty()) {
             return false;
+        }
+        if (dialect == Dialect.MYSQL) {
+            Sql delete =
+                    new Sql(
+                            dialect,
+                            "DELETE i FROM MPREG_INBOX i FORCE INDEX (PRIMARY) WHERE EXPIRES <= ? AND (",
+                            now);
+            for (int i = 0; i < expired.size(); i++) {
+                Key key = expired.get(i);
+                delete.add(
+                        (i == 0 ? "" : " OR ") + "ID = ? AND RECEIVER = ?", key.id, key.receiver);
+            }
+            delete.add(")").update(connection);
+            return expired.size() == PURGE_ROWS;
         }
         // Servers that purge at the same time take the locks in one order.
         expired.sort(ORDER);

@@ -1,11 +1,9 @@
 package io.mpreg.api.cdi.outbox;
 
-import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.MpregUnavailableException;
-import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
@@ -15,12 +13,11 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.MonitorLoop;
+import io.mpreg.wire.Millis;
 import io.mpreg.wire.monitor.ApplicationSetup.OutboxDatabase;
 import io.mpreg.wire.transaction.OutboxOrder;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -48,6 +45,7 @@ public final class JdbcOutbox {
     private final StepRows steps;
     private final StepSweep sweep;
     private final OutboxRelay relay;
+    private final OutboxRelay.Receiver receiver;
     private final RelayLoop loop;
     private final MonitorLoop monitor;
     private final AtomicBoolean running = new AtomicBoolean();
@@ -61,7 +59,12 @@ public final class JdbcOutbox {
     /** Whether the inbox has got a row since its last purge. */
     private volatile boolean claimed;
 
+    private volatile boolean hasCommitted;
+
     // Only the relay's thread uses these.
+
+    /** The time until which the first rows wait for this server's node, if it never was there. */
+    private long startsUntil;
 
     private long nextPurge;
     private long nextBusyPurge;
@@ -111,13 +114,16 @@ public final class JdbcOutbox {
                         memory,
                         () -> node.clientOf(Identity.NONE),
                         threads::millis,
-                        node.application().settings().edition());
+                        node.application().settings().edition(),
+                        settings.takeoverIsSet());
+        this.receiver = new RelayNode(node);
         this.loop = new RelayLoop(application.context(), this::step);
         this.monitor =
                 node.monitor(
                         "outbox",
                         new OutboxMonitor(database, table, memory, node::connectedClient));
         this.nextPurge = threads.millis();
+        this.startsUntil = nextPurge + Millis.of(settings.takeover());
         this.nextCount = nextPurge + HOUSEKEEPING_MS;
     }
 
@@ -206,6 +212,7 @@ public final class JdbcOutbox {
     /** Wakes the relay at the end of a transaction. */
     void wake(boolean committed) {
         if (committed) {
+            hasCommitted = true;
             // An application that only looks its client up has had no start.
             start();
         }
@@ -267,16 +274,22 @@ public final class JdbcOutbox {
         long now = threads.millis();
 
         boolean connected = node.connectedClient().isPresent();
-        boolean more = connected && relay.relay(this::deliver);
+        boolean more = connected && relay.relay(receiver);
         if (more) {
             silent = false;
+        }
+        if (connected) {
+            startsUntil = Long.MIN_VALUE;
+        } else if (now < startsUntil && hasCommitted && memory.isUsed()) {
+            // Another server may not know what this one is about to declare.
+            relay.keep();
         }
         if (now >= nextPurge || (claimed && now >= nextBusyPurge)) {
             claimed = false;
             // A purge that keeps failing must not slow the relay down.
             nextPurge = now + HOUSEKEEPING_MS;
             nextBusyPurge = nextPurge;
-            if (database.local(connection -> inbox.purge(connection, database.dialect()))) {
+            if (purge()) {
                 nextPurge = now;
                 return 0;
             }
@@ -295,20 +308,12 @@ public final class JdbcOutbox {
         return connected ? relay.pauseMs() : Long.MAX_VALUE;
     }
 
-    private Map<Ulid, MpregException> deliver(Identity caller, List<DeferredOperation> operations) {
-        if (caller.isNone() || node.callers().actsAsCaller()) {
-            return DeclarationGate.deliver(
-                    node.prerequisites(),
-                    operations,
-                    node.clientOf(caller).transactions()::deliver);
-        }
-        MpregException refusal =
-                MpregException.of(
-                        ErrorCode.FORBIDDEN,
-                        "the row has a CALLER, so only an application with mpreg.client.act-as=caller may send it");
-        Map<Ulid, MpregException> refusals = new HashMap<>();
-        operations.forEach(operation -> refusals.put(operation.id(), refusal));
-        return refusals;
+    /* A silent server would keep the locks of a transaction. */
+    private boolean purge() {
+        Database.Work<Boolean> purge = connection -> inbox.purge(connection, database.dialect());
+        return InboxTable.purgesAtOnce(database.dialect())
+                ? database.single(purge)
+                : database.local(purge);
     }
 
     private void reportStuck() {

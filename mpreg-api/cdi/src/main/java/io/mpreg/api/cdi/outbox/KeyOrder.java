@@ -1,168 +1,165 @@
 package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.cdi.outbox.OutboxRow.Head;
-import java.sql.Connection;
-import java.sql.SQLException;
+import io.mpreg.api.cdi.outbox.WriterRows.Line;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The rule that a row with an ordering key waits while the table has an earlier row with that key
- * which may reach the same receiver. A row leaves the table only when its queue has the message, so
- * the queue gets a key's messages in the order of {@code SEQ}, whichever servers send them.
+ * The rule that a row with a key waits while the table has an earlier row with that key which may
+ * reach the same receiver. A row leaves the table only when its queue has the message, so the queue
+ * gets a key's messages in the order of {@code SEQ}, whichever servers send them.
  *
- * <p>The relay does not send the earlier row itself: only the node of the row's own server can tell
- * whether it was delivered before. Later rows for the destination of a waiting row wait too, which
- * keeps the order of this server's rows.
+ * <p>Later rows for the destination of a waiting row wait too. With {@code passesKeys}, only those
+ * of its key do, if the cause is a row of another writer.
  *
- * <p><b>Threads.</b> Not thread-safe.
+ * @param passesKeys see {@link io.mpreg.api.edition.EditionOption#OUTBOX_PASSES_KEYS}
  */
-final class KeyOrder {
+record KeyOrder(WriterRows table, SharedReceivers receivers, DueRows due, boolean passesKeys) {
 
-    /** The most earlier rows that are examined. A row behind more of them waits. */
-    private static final int MAX_EARLIER = 1000;
+    /** The most combinations of writer, key and destination. A row behind further ones waits. */
+    private static final int MAX_LINES = 5000;
 
-    private static final long BACKLOG_MS = 30_000;
-
-    private static final int MAX_BACKLOGS = 500;
-
-    private final Database database;
-    private final OutboxTable table;
-    private final SharedReceivers receivers;
-
-    /** The keys of earlier rows, which only their bodies have. The oldest entry goes first. */
-    private final Map<Head, Optional<String>> keys = new LinkedHashMap<>();
-
-    /** The destinations that have lately filled a search for earlier rows. */
-    private final Set<String> backlogs = new LinkedHashSet<>();
-
-    private long backlogsUntil;
-
-    KeyOrder(Database database, OutboxTable table, SharedReceivers receivers) {
-        this.database = database;
-        this.table = table;
-        this.receivers = receivers;
-    }
+    /** The key of a row that was not examined, which may be any. */
+    private static final String ANY = "";
 
     /**
-     * Returns the rows of a batch that may go.
+     * A row that stays in the table for now.
      *
-     * @param pause receives the first row of each destination that must wait
+     * @param destination {@link #ANY} if that is not known either
+     * @param foreign true if it is another writer's, or waits only for such a row
      */
-    List<OutboxRow> ready(
-            Connection connection, List<OutboxRow> batch, long now, Consumer<Head> pause)
-            throws SQLException {
-        List<Head> keyed =
-                batch.stream()
-                        .filter(row -> row.orderingKey().isPresent())
-                        .map(row -> row.head)
-                        .toList();
+    private record Earlier(long sequence, String destination, boolean foreign) {}
+
+    /** Returns the rows of a batch that may go, and lets the others wait. */
+    List<OutboxRow> ready(List<OutboxRow> batch) {
+        List<OutboxRow> keyed =
+                batch.stream().filter(row -> !row.key().equals(RowOrigin.NO_KEY)).toList();
         if (keyed.isEmpty()) {
             return batch;
         }
-        if (now > backlogsUntil) {
-            backlogs.clear();
+        Map<String, List<Earlier>> ahead = earlier(batch, keyed);
+        if (ahead.isEmpty()) {
+            return batch;
         }
-        Set<Head> earlier = new LinkedHashSet<>();
-        Set<Head> unexamined = new HashSet<>();
-        for (Map.Entry<Set<String>, List<Head>> group : byUnrelatedBacklogs(keyed).entrySet()) {
-            List<Head> found =
-                    table.sendsBefore(
-                            connection,
-                            database.dialect(),
-                            group.getValue(),
-                            group.getKey(),
-                            MAX_EARLIER);
-            earlier.addAll(found);
-            if (found.size() == MAX_EARLIER) {
-                long last = found.get(MAX_EARLIER - 1).sequence();
-                group.getValue().stream()
-                        .filter(row -> row.sequence() > last)
-                        .forEach(unexamined::add);
-            }
-        }
-        Set<Long> inBatch =
-                batch.stream().map(row -> row.head.sequence()).collect(Collectors.toSet());
-        List<Head> ahead = new ArrayList<>(earlier);
-        ahead.removeIf(head -> inBatch.contains(head.sequence()));
-        if (!unexamined.isEmpty()) {
-            backlogsUntil = backlogs.isEmpty() ? now + BACKLOG_MS : backlogsUntil;
-            ahead.stream()
-                    .takeWhile(any -> backlogs.size() < MAX_BACKLOGS)
-                    .forEach(row -> backlogs.add(row.destination()));
-        }
-        readKeys(connection, ahead);
-
         List<OutboxRow> ready = new ArrayList<>();
-        Set<String> waiting = new HashSet<>();
+        Set<String> stopped = new HashSet<>();
         for (OutboxRow row : batch) {
-            if (waiting.contains(row.head.destination())
-                    || unexamined.contains(row.head)
-                    || mustWait(row, ahead)) {
-                if (waiting.add(row.head.destination())) {
-                    pause.accept(row.head);
-                }
-                ahead.add(row.head);
-                remember(row);
-            } else {
+            String destination = row.head.destination();
+            Optional<Earlier> cause = cause(row, ahead);
+            if (cause.isEmpty() && !stopped.contains(destination)) {
                 ready.add(row);
+                continue;
             }
+            boolean alone =
+                    !stopped.contains(destination)
+                            && passesKeys
+                            && cause.orElseThrow().foreign
+                            && !row.head.isOld()
+                            && due.pauseKey(row.head);
+            if (!alone && stopped.add(destination)) {
+                due.pause(row.head);
+            }
+            ahead.computeIfAbsent(row.key(), any -> new ArrayList<>())
+                    .add(new Earlier(row.head.sequence(), destination, alone));
         }
         return ready;
     }
 
-    /** Groups rows by the backlogs that they need not follow, so that those cannot hold them up. */
-    private Map<Set<String>, List<Head>> byUnrelatedBacklogs(List<Head> rows) {
-        Map<String, Set<String>> unrelated = new HashMap<>();
-        return rows.stream()
-                .collect(
-                        Collectors.groupingBy(
-                                row ->
-                                        unrelated.computeIfAbsent(
-                                                row.destination(), this::unrelatedBacklogs)));
-    }
-
-    private Set<String> unrelatedBacklogs(String destination) {
-        return backlogs.stream()
-                .filter(other -> !receivers.mayShare(other, destination))
-                .collect(Collectors.toSet());
-    }
-
-    /** Reads one batch of the unknown keys. */
-    private void readKeys(Connection connection, List<Head> rows) throws SQLException {
-        List<Head> unknown = rows.stream().filter(head -> !keys.containsKey(head)).toList();
-        table.read(connection, unknown).forEach(this::remember);
-    }
-
-    private void remember(OutboxRow row) {
-        keys.put(row.head, row.orderingKey());
-        if (keys.size() > 2 * MAX_EARLIER) {
-            keys.remove(keys.keySet().iterator().next());
+    /** Returns a row that must go first; one of this writer if there is any. */
+    private Optional<Earlier> cause(OutboxRow row, Map<String, List<Earlier>> ahead) {
+        if (row.key().equals(RowOrigin.NO_KEY)) {
+            return Optional.empty();
         }
+        return Stream.of(row.key(), ANY)
+                .flatMap(key -> ahead.getOrDefault(key, List.of()).stream())
+                .filter(other -> other.sequence < row.head.sequence())
+                .filter(
+                        other ->
+                                other.destination.equals(ANY)
+                                        || receivers.mayShare(
+                                                other.destination, row.head.destination()))
+                .min(Comparator.comparing(Earlier::foreign));
     }
 
-    private boolean mustWait(OutboxRow row, List<Head> ahead) {
-        Optional<String> key = row.orderingKey();
-        if (key.isEmpty()) {
-            return false;
-        }
-        for (Head other : ahead) {
-            // An unknown key may be the same.
-            if (other.sequence() < row.head.sequence()
-                    && keys.getOrDefault(other, key).equals(key)
-                    && receivers.mayShare(other.destination(), row.head.destination())) {
-                return true;
+    /** Returns by key the first rows of the table that are not in the batch. */
+    private Map<String, List<Earlier>> earlier(List<OutboxRow> batch, List<OutboxRow> keyed) {
+        long last = keyed.get(keyed.size() - 1).head.sequence();
+        Set<String> keys = keyed.stream().map(OutboxRow::key).collect(Collectors.toSet());
+        List<Line> lines =
+                table.database()
+                        .single(connection -> table.linesBefore(connection, last, keys, MAX_LINES));
+        Set<Long> inBatch =
+                batch.stream().map(row -> row.head.sequence()).collect(Collectors.toSet());
+        Map<String, List<Earlier>> ahead = new HashMap<>();
+        List<Line> old = new ArrayList<>();
+        for (Line line : lines) {
+            if (inBatch.contains(line.sequence())) {
+                continue;
+            }
+            if (RowOrigin.isOld(line.origin())) {
+                old.add(line);
+            } else {
+                add(ahead, RowOrigin.key(line.origin()), line);
             }
         }
-        return false;
+        if (lines.size() == MAX_LINES) {
+            add(ahead, ANY, new Line(lines.get(MAX_LINES - 1).sequence(), table.writer(), ANY));
+        }
+        old.removeIf(
+                line ->
+                        keyed.stream()
+                                .noneMatch(
+                                        row ->
+                                                receivers.mayShare(
+                                                        line.destination(),
+                                                        row.head.destination())));
+        if (!old.isEmpty()) {
+            addOld(ahead, old, last, inBatch);
+        }
+        return ahead;
+    }
+
+    /* Only their bodies have the keys of old rows. One batch of them is read. */
+    private void addOld(
+            Map<String, List<Earlier>> ahead, List<Line> lines, long last, Set<Long> inBatch) {
+        int named = Math.min(lines.size(), OutboxTable.BATCH_ROWS);
+        List<String> destinations =
+                lines.subList(0, named).stream().map(Line::destination).distinct().toList();
+        Database database = table.database();
+        List<Head> found = database.single(open -> table.oldBefore(open, last, destinations));
+        List<Head> heads = found.stream().filter(row -> !inBatch.contains(row.sequence())).toList();
+        Map<Long, String> keys = new HashMap<>();
+        database.single(open -> table.read(open, heads, any -> {}))
+                .forEach(row -> keys.put(row.head.sequence(), row.key()));
+        for (Head head : heads) {
+            Line line = new Line(head.sequence(), head.origin(), head.destination());
+            add(ahead, keys.getOrDefault(head.sequence(), ANY), line);
+        }
+        long examined =
+                found.size() < OutboxTable.BATCH_ROWS
+                        ? Long.MAX_VALUE
+                        : found.get(found.size() - 1).sequence();
+        for (int i = 0; i < lines.size(); i++) {
+            Line line = lines.get(i);
+            long unread = i < named ? Math.max(examined, line.sequence()) : line.sequence();
+            add(ahead, ANY, new Line(unread, line.origin(), line.destination()));
+        }
+    }
+
+    private void add(Map<String, List<Earlier>> ahead, String key, Line line) {
+        boolean foreign =
+                !RowOrigin.writer(line.origin()).equals(table.writer())
+                        || due.waitsForKey(line.destination(), line.origin());
+        ahead.computeIfAbsent(key, any -> new ArrayList<>())
+                .add(new Earlier(line.sequence(), line.destination(), foreign));
     }
 }

@@ -198,7 +198,7 @@ final class OutboxMonitor implements MonitorLoop.Source {
         long last = Long.MIN_VALUE;
         while (last < Long.MAX_VALUE) {
             long after = last;
-            last = database.local(connection -> releaseBatch(connection, ids, after));
+            last = database.single(connection -> releaseBatch(connection, ids, after));
         }
     }
 
@@ -226,7 +226,7 @@ final class OutboxMonitor implements MonitorLoop.Source {
 
     private List<Origin> origins(Connection connection) throws SQLException {
         Map<String, Origin> all = new LinkedHashMap<>();
-        all.put(table.owner().origin(), new Origin(table.owner().origin(), 0, 0, 0));
+        all.put(table.owner().writer(), new Origin(table.owner().writer(), 0, 0, 0));
         count(connection, false, all);
         count(connection, true, all);
         return List.copyOf(all.values());
@@ -235,9 +235,10 @@ final class OutboxMonitor implements MonitorLoop.Source {
     private void count(Connection connection, boolean refused, Map<String, Origin> into)
             throws SQLException {
         List<Object> values = new ArrayList<>();
-        String sql = "SELECT ORIGIN, COUNT(*), MIN(ID)" + own(refused, values);
+        String writer = database.dialect().part("ORIGIN", 1, RowOrigin.WRITER_LENGTH);
+        String sql = "SELECT " + writer + ", COUNT(*), MIN(ID)" + own(refused, values);
         try (PreparedStatement query =
-                connection.prepareStatement(sql + " GROUP BY ORIGIN ORDER BY ORIGIN")) {
+                connection.prepareStatement(sql + " GROUP BY " + writer + " ORDER BY 1")) {
             OutboxTable.bind(query, values);
             try (ResultSet result = query.executeQuery()) {
                 while (result.next()) {

@@ -3,7 +3,6 @@ package io.mpreg.api.cdi.outbox;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
-import io.mpreg.wire.transaction.OutboxOrder;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,13 +13,30 @@ final class OutboxRow {
     /**
      * The part of a row that is cheap to read.
      *
-     * @param created the value of {@code CREATED}, from which the takeover counts
+     * @param id the value of {@code ID}. A database that has lost commits can use a sequence number
+     *     again
+     * @param origin see {@link RowOrigin}
+     * @param created the value of {@code CREATED}
      * @param size the bytes of the body; 0 if the database cannot tell
      */
-    record Head(long sequence, String destination, long created, long size) {}
+    record Head(
+            long sequence, String id, String origin, String destination, long created, long size) {
+
+        Head at(long key) {
+            return new Head(key, id, origin, destination, created, size);
+        }
+
+        boolean isOld() {
+            return RowOrigin.isOld(origin);
+        }
+    }
 
     final Head head;
     final Identity caller;
+
+    /** The queue that a strategy has chosen, as a negative {@code ATTEMPTS}; 0 for none. */
+    int choice;
+
     private @Nullable DeferredOperation operation;
     private @Nullable MpregException damage;
 
@@ -44,7 +60,11 @@ final class OutboxRow {
         return Objects.requireNonNull(operation);
     }
 
-    Optional<String> orderingKey() {
-        return Optional.ofNullable(operation).flatMap(OutboxOrder::key);
+    /** Returns the digest of its key, or {@link RowOrigin#NO_KEY}. */
+    String key() {
+        if (!head.isOld()) {
+            return RowOrigin.key(head.origin);
+        }
+        return operation == null ? RowOrigin.NO_KEY : RowOrigin.key(operation, head.destination);
     }
 }

@@ -28,6 +28,11 @@ record RowOwner(String application, String origin) {
                 UUID.nameUUIDFromBytes(way.getBytes(StandardCharsets.UTF_8)).toString());
     }
 
+    /** Returns the start of the origin, which is all that its rows have of it. */
+    String writer() {
+        return RowOrigin.writer(origin);
+    }
+
     private static String host() {
         try {
             return InetAddress.getLocalHost().getHostName();

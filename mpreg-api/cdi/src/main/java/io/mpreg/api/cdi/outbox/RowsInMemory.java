@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /**
  * Copies of the rows that this application is writing, so that its relay need not search the table
  * for them. A copy is no proof of its row, which a savepoint or a deadlock may have undone, so the
- * relay still locks that row.
+ * relay still looks for that row.
  *
  * <p>A row that does not fit is only in the table, and the relay then searches. So it does after a
  * commit of another deployment of the same owner.

@@ -44,6 +44,9 @@ final class SharedReceivers {
         if (one.equals(other)) {
             return true;
         }
+        if (one.startsWith("CALL ") || other.startsWith("CALL ")) {
+            return false;
+        }
         if (millis.getAsLong() > validUntil) {
             validUntil = millis.getAsLong() + VALID_MS;
             askedMs = 0;

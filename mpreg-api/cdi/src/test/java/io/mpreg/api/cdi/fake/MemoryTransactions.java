@@ -7,6 +7,8 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.wire.transaction.OutboxOrder;
+import io.mpreg.wire.transaction.RelayClient;
+import io.mpreg.wire.transaction.RowDelivery;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +22,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** The transactions of a {@link MemoryNode}. */
-public final class MemoryTransactions {
+public final class MemoryTransactions implements RelayClient {
 
     /** The requests so far, such as {@code prepare 2}. */
     public final List<String> requests = new CopyOnWriteArrayList<>();
@@ -63,6 +65,11 @@ public final class MemoryTransactions {
     boolean rollback(Ulid transaction) {
         request("rollback", "");
         return prepared.remove(transaction) != null;
+    }
+
+    @Override
+    public Map<Ulid, MpregException> relay(RowDelivery delivery) {
+        return deliver(delivery.operations());
     }
 
     Map<Ulid, MpregException> deliver(List<DeferredOperation> operations) {

@@ -4,6 +4,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.stream.Stream;
 
 /** Partial implementations of interfaces. */
 public final class Partial {
@@ -11,7 +12,8 @@ public final class Partial {
     private Partial() {}
 
     /**
-     * Returns a proxy that forwards to the matching methods of an object and supports no others.
+     * Returns a proxy that forwards to the matching methods of an object and supports no others. It
+     * also has the interfaces of that object.
      */
     public static <T> T of(Class<T> type, Object part) {
         InvocationHandler handler =
@@ -32,7 +34,10 @@ public final class Partial {
                         throw e.getCause();
                     }
                 };
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+        Class<?>[] types =
+                Stream.concat(Stream.of(type), Stream.of(part.getClass().getInterfaces()))
+                        .distinct()
+                        .toArray(Class<?>[]::new);
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), types, handler));
     }
 }

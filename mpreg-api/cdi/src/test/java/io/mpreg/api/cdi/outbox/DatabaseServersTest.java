@@ -8,6 +8,7 @@ import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.fake.DatabaseServer;
+import io.mpreg.api.cdi.outbox.v050.ParkingRule;
 import io.mpreg.api.queue.QueueMessage;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -15,8 +16,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,34 @@ class DatabaseServersTest {
         /** Lets a user have one connection. */
         abstract String limitToOneConnection(String name);
 
+        /** Locks rows as a relay does beside 0.5.0. */
+        int lock(Connection connection, List<OutboxRow.Head> rows) throws SQLException {
+            Map<Long, Long> created = new HashMap<>();
+            rows.forEach(row -> created.put(row.sequence(), row.created()));
+            return new ParkingRule("shop", "here", clock, now::get, Duration.ofMinutes(1))
+                    .lock(connection, product.equals("postgresql"), true, created);
+        }
+
+        @Test
+        void aRelayHasNoLockWhileItWaitsForItsNode() throws Exception {
+            writeAtOnce(table, "q", IntStream.range(0, 3));
+            drain(
+                    relay,
+                    (sender, batch) -> {
+                        database.local(
+                                other -> {
+                                    try (Statement lock = other.createStatement()) {
+                                        lock.execute(
+                                                "SELECT * FROM MPREG_OUTBOX FOR UPDATE NOWAIT");
+                                        return lock.execute(
+                                                "SELECT * FROM MPREG_INBOX FOR UPDATE NOWAIT");
+                                    }
+                                });
+                        return deliver(sender, batch);
+                    });
+            assertThat(node.delivered).hasSize(3);
+        }
+
         void connectAs(String name) {
             server.pool =
                     () -> DriverManager.getConnection(server.url.replace("=tester", "=" + name));
@@ -56,7 +87,8 @@ class DatabaseServersTest {
             try {
                 assertThatThrownBy(
                                 () ->
-                                        relayThere.relay(
+                                        step(
+                                                relayThere,
                                                 (sender, batch) -> {
                                                     DatabaseServer.of(product).stop();
                                                     return deliver(sender, batch);
@@ -72,15 +104,14 @@ class DatabaseServersTest {
             node.delivered.clear();
 
             write(table, "q", 2);
-            drain(relay);
+            run(6, relay);
             assertThat(node.delivered).containsExactly("q 2");
             drain(relayThere);
             assertThat(node.delivered).containsExactly("q 2", "q 1");
             assertThat(claim("q", "", id)).isFalse();
 
             write(there, "q", 3);
-            now.addAndGet(PAST_TAKEOVER_MS);
-            drain(relay);
+            run(12, relay);
             assertThat(node.delivered).contains("q 3");
         }
 
@@ -152,6 +183,7 @@ class DatabaseServersTest {
 
         @Test
         void theRelayDoesNotWaitForAnOpenTransaction() throws Exception {
+            writeAtOnce(table, "many", IntStream.range(0, 150));
             write(table, "q", 1);
             try (Connection sender = server.connect()) {
                 sender.setAutoCommit(false);
@@ -161,7 +193,7 @@ class DatabaseServersTest {
                 sender.commit();
             }
             drain(relay);
-            assertThat(node.delivered).containsExactly("q 1", "q 3", "q 2");
+            assertThat(List.copyOf(node.delivered)).hasSize(153).endsWith("q 1", "q 3", "q 2");
         }
     }
 
@@ -184,22 +216,21 @@ class DatabaseServersTest {
 
         @Test
         @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-        void theLockOfASilentServerStopsOnlyItsOwnRows() throws Exception {
+        void theLockOfASilentServerOf050StopsOnlyItsOwnRows() throws Exception {
             write(table("shop", "there"), "q", 1);
+            asWrittenBy050(table("shop", "there"));
             now.addAndGet(PAST_TAKEOVER_MS);
             try (Connection frozen = server.connect();
                     Statement lock = frozen.createStatement()) {
                 frozen.setAutoCommit(false);
                 lock.executeUpdate("UPDATE MPREG_OUTBOX SET ATTEMPTS = 1");
+                run(6, relay);
                 write(table, "q", 2);
-
-                assertThatThrownBy(() -> drain(relay)).isInstanceOf(MpregStorageException.class);
                 drain(relay);
                 assertThat(node.delivered).containsExactly("q 2");
                 frozen.rollback();
             }
-            now.addAndGet(PAST_TAKEOVER_MS);
-            drain(relay);
+            run(10, relay);
             assertThat(node.delivered).containsExactly("q 2", "q 1");
         }
 
@@ -209,10 +240,7 @@ class DatabaseServersTest {
             try (Connection connection = server.connect();
                     Statement show = connection.createStatement()) {
                 connection.setAutoCommit(false);
-                table.lock(
-                        connection,
-                        Dialect.POSTGRESQL,
-                        table.due(connection, Dialect.POSTGRESQL, true, Set.of(), 9));
+                lock(connection, heads(table));
                 for (String limit : List.of("1min", "0")) {
                     try (ResultSet value =
                             show.executeQuery("SHOW idle_in_transaction_session_timeout")) {
@@ -293,7 +321,7 @@ class DatabaseServersTest {
                 write(table, "q", new Payload("text/plain", new byte[300_000]));
             }
             long before = bytesSent();
-            relay.relay(this::deliver);
+            step(relay, this::deliver);
             assertThat(node.delivered).hasSize(1);
             assertThat(bytesSent() - before).isBetween(300_000L, 400_000L);
         }
@@ -316,10 +344,10 @@ class DatabaseServersTest {
             int locked =
                     database.local(
                             late -> {
-                                var rows = table.due(late, Dialect.MYSQL, true, Set.of(), 9);
+                                var rows = heads(table);
                                 assertThat(rows).hasSize(2);
                                 drain(relay);
-                                return table.lock(late, Dialect.MYSQL, rows);
+                                return lock(late, rows);
                             });
             assertThat(locked).isZero();
             assertThat(node.delivered).containsExactly("q 1", "q 2");

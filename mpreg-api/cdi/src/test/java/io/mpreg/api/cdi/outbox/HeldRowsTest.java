@@ -55,6 +55,7 @@ class HeldRowsTest extends OutboxFixture {
         refuseStarts(1);
         if (writtenBy040) {
             server.sql("UPDATE MPREG_OUTBOX SET DESTINATION = 'CALL'");
+            asWrittenBy050(table);
         }
         drain(relay);
         signal("w0");
@@ -123,7 +124,9 @@ class HeldRowsTest extends OutboxFixture {
         write(table, "q", 1);
 
         for (int batches = 0; batches < 3; batches++) {
-            relay.relay(
+            now.addAndGet(500);
+            step(
+                    relay,
                     (sender, batch) -> {
                         now.addAndGet(5000);
                         return deliver(sender, batch);

@@ -3,16 +3,17 @@ package io.mpreg.api.cdi.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.topic.Publication;
-import io.mpreg.api.transaction.DeferredOperation;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,12 +82,10 @@ class KeyOrderTest extends OutboxFixture {
     @Test
     void theRowsOfAServerThatIsDownGoFirstAfterTheTakeover() {
         send(there, "q", "k", 1);
-        now.addAndGet(30_000);
         send(table, "q", "k", 2);
-        drain(relay);
+        run(5, relay);
         assertThat(node.delivered).isEmpty();
-        now.addAndGet(30_001);
-        drain(relay);
+        run(2, relay);
         drain(relayThere);
         assertThat(node.delivered).containsExactly("q 1", "q 2");
     }
@@ -173,45 +172,120 @@ class KeyOrderTest extends OutboxFixture {
     }
 
     @Test
-    void aRowThatANodeHasParkedIsNotTakenOverWhileItsServerLives() {
-        OutboxRelay.Receiver parks =
-                (sender, batch) ->
-                        batch.stream()
-                                .collect(
-                                        Collectors.toMap(
-                                                DeferredOperation::id,
-                                                any ->
-                                                        MpregException.of(
-                                                                ErrorCode.UNAVAILABLE,
-                                                                "parked",
-                                                                Map.of("uncertain", true))));
+    void aKeyIsFoundBehindManyRowsWithOtherKeys() {
+        writeAtOnce(
+                there,
+                IntStream.range(10, 1110)
+                        .mapToObj(
+                                i -> operations.send("q", QueueMessage.of(i).orderingKey("" + i))));
         send(there, "q", "k", 1);
-        send(there, "q", "k", 2);
-        drain(relayThere, parks);
-        send(table, "q", "k", 3);
-        for (int i = 0; i < 3; i++) {
-            now.addAndGet(40_000);
-            drain(relay);
-
-            drain(relayThere, parks);
-        }
-        assertThat(node.delivered).isEmpty();
-        drainLater(relayThere);
-        drainLater(relay);
-        assertThat(node.delivered).containsExactly("q 1", "q 2", "q 3");
-    }
-
-    @Test
-    void aKeyIsFoundBehindMoreRowsThanAreExamined() {
-        writeAtOnce(there, "q", IntStream.range(10, 1010));
-        send(there, "q", "k", 1);
+        send(table, "q", "other", 0);
         send(table, "q", "k", 2);
-        for (int i = 0; i < 7; i++) {
-            drainLater(relay);
-        }
-        assertThat(node.delivered).isEmpty();
+        drain(relay);
+        assertThat(node.delivered).containsExactly("q 0");
         drain(relayThere);
         drainLater(relay);
         assertThat(List.copyOf(node.delivered)).endsWith("q 1", "q 2");
+    }
+
+    @Test
+    void refusedRowsOnManyTopicsHoldBackNoOtherKey() {
+        CopyOptions click = CopyOptions.NONE.orderingKey("visitor");
+        IntStream.range(0, 1100)
+                .forEach(i -> node.refusals.put("clicks." + i, ErrorCode.LIMIT_REACHED));
+        writeAtOnce(
+                table,
+                IntStream.range(0, 1100)
+                        .mapToObj(
+                                i ->
+                                        operations.publish(
+                                                Publication.on("clicks." + i).copies(click))));
+        send(table, "q", "customer", 1);
+        drain(relay);
+        assertThat(node.delivered).containsExactly("q 1");
+    }
+
+    @Test
+    void inEdition06ARowThatWaitsForAnotherServerHoldsBackOnlyItsKey() {
+        OutboxRelay passes = relay(table, Edition.of("0.6"));
+        routes.queues.put("paid", List.of("q"));
+        send(there, "q", "k", 1);
+        send(table, "q", "k", 2);
+        route(table, "paid", "k");
+        send(table, "q", "other", 3);
+        drain(passes);
+        write(table, "q", 4);
+        send(table, "q", "k", 5);
+        route(table, "paid", "other");
+        drain(passes);
+        assertThat(node.delivered).containsExactly("q 3", "q 4", "SEND_VIA paid");
+
+        node.delivered.clear();
+        drain(relayThere);
+        run(2, passes);
+        assertThat(node.delivered).containsExactly("q 1", "q 2", "SEND_VIA paid", "q 5");
+    }
+
+    @Test
+    void inEdition06ARowThatWaitsForItsOwnServerHoldsBackItsQueue() {
+        routes.queues.put("created", List.of("q", "full"));
+        node.refusals.put("created", ErrorCode.LIMIT_REACHED);
+        OutboxRelay passes = relay(table, Edition.of("0.6"));
+        route(table, "created", "k");
+        drain(passes);
+        send(table, "q", "k", 1);
+        write(table, "q", 2);
+        drain(passes);
+        assertThat(node.delivered).isEmpty();
+    }
+
+    @Test
+    void moreWaitingKeysThanAreTrackedKeepTheirOrder() {
+        OutboxRelay passes = relay(table, Edition.of("0.6"));
+        for (OutboxTable writer : List.of(there, table)) {
+            int first = writer == there ? 0 : 300;
+            writeAtOnce(
+                    writer,
+                    IntStream.range(0, 300)
+                            .mapToObj(i -> QueueMessage.of(first + i).orderingKey("k" + i))
+                            .map(message -> operations.send("q", message)));
+        }
+        drain(passes);
+        assertThat(node.delivered).isEmpty();
+        drain(relayThere);
+        run(2, passes);
+        assertThat(node.delivered)
+                .containsExactlyElementsOf(
+                        IntStream.range(0, 600).mapToObj(i -> "q " + i).toList());
+    }
+
+    @Test
+    void aSignalWaitsForTheStartOfItsWorkflowOnAnotherServer() {
+        write(there, operations.call(RpcRequest.of(Command.of("pay", "pay")).requestId("w")));
+        write(table, operations.call(WorkflowFunctions.carrier("w", "paid", 1).requestId("to-w")));
+        write(table, operations.call(WorkflowFunctions.carrier("v", "paid", 1).requestId("to-v")));
+        drain(relay);
+        drain(relayThere);
+        drainLater(relay);
+        assertThat(node.delivered).containsExactly("CALL to-v", "CALL w", "CALL to-w");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 250})
+    void aRowOf050HoldsBackItsKey(int rowsBefore) throws Exception {
+        writeAtOnce(there, "q", IntStream.range(10, 10 + rowsBefore));
+        send(there, "q", "k", 1);
+        asWrittenBy050(there);
+        send(table, "r", "k", 2);
+        send(table, "q", "other", 3);
+        send(table, "q", "k", 4);
+        drain(relay);
+        // A key waits behind more such rows than one batch.
+        assertThat(node.delivered)
+                .containsExactlyElementsOf(
+                        rowsBefore == 0 ? List.of("r 2", "q 3") : List.of("r 2"));
+        drain(relayThere);
+        drainLater(relay);
+        assertThat(List.copyOf(node.delivered)).containsSubsequence("q 1", "q 4");
     }
 }

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.outbox;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
@@ -19,6 +20,7 @@ import io.mpreg.api.route.Explanation;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.wire.transaction.RowDelivery;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -26,6 +28,8 @@ import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -64,7 +68,19 @@ abstract class OutboxFixture {
     }
 
     final OutboxTable table(String application, String origin) {
-        return new OutboxTable(new RowOwner(application, origin), clock, Duration.ofMinutes(1));
+        return new OutboxTable(owner(application, origin), clock, Duration.ofMinutes(1));
+    }
+
+    static RowOwner owner(String application, String origin) {
+        return new RowOwner(application, UUID.nameUUIDFromBytes(origin.getBytes(UTF_8)).toString());
+    }
+
+    /** Gives the rows of a writer the origin that 0.5.0 has written. */
+    void asWrittenBy050(OutboxTable writer) throws Exception {
+        RowOwner owner = writer.owner();
+        server.sql(
+                "UPDATE MPREG_OUTBOX SET ORIGIN = '%s' WHERE ORIGIN LIKE '%s%%'"
+                        .formatted(owner.origin(), owner.writer()));
     }
 
     final OutboxRelay relay(OutboxTable of) {
@@ -82,7 +98,8 @@ abstract class OutboxFixture {
                 memory,
                 () -> Partial.of(MpregClient.class, routes),
                 now::get,
-                edition);
+                edition,
+                false);
     }
 
     /** The queues of some topics. The node refuses to explain other topics. */
@@ -101,6 +118,14 @@ abstract class OutboxFixture {
                                                     MpregSystem.QUEUE, queue, "", "", topic, ""))
                             .toList();
             return new Explanation(topic, receivers, List.of(), List.of(), 0, "default");
+        }
+    }
+
+    /** Lets some relays work in turn for some seconds. */
+    void run(int seconds, OutboxRelay... relays) {
+        for (int second = 0; second < seconds; second++) {
+            now.addAndGet(1000);
+            Stream.of(relays).forEach(this::drain);
         }
     }
 
@@ -132,6 +157,13 @@ abstract class OutboxFixture {
                 });
     }
 
+    List<OutboxRow.Head> heads(OutboxTable writer) {
+        WriterRows rows = new WriterRows(database, writer.names()::all, writer.owner().writer());
+        return database.single(
+                connection ->
+                        rows.due(connection, new WriterRows.Waiting(Set.of(), Map.of()), 1000));
+    }
+
     boolean claim(String queue, String group, Ulid id) {
         return database.joined(
                 connection -> inbox.insert(connection, database.dialect(), queue, group, id));
@@ -146,11 +178,25 @@ abstract class OutboxFixture {
         return node.client().deliver(batch);
     }
 
+    /** A node that treats both kinds of delivery alike. */
+    @FunctionalInterface
+    interface Node extends OutboxRelay.Receiver {
+        @Override
+        default Map<Ulid, MpregException> relay(Identity caller, RowDelivery delivery) {
+            return deliver(caller, delivery.operations());
+        }
+    }
+
+    /** Relays one batch. */
+    boolean step(OutboxRelay one, Node receiver) {
+        return one.relay(receiver);
+    }
+
     void drain(OutboxRelay one) {
         drain(one, this::deliver);
     }
 
-    void drain(OutboxRelay one, OutboxRelay.Receiver receiver) {
+    void drain(OutboxRelay one, Node receiver) {
         for (int batches = 0; one.relay(receiver); batches++) {
             assertThat(batches).isLessThan(50);
         }

@@ -46,7 +46,9 @@ class OutboxMonitorTest extends OutboxFixture {
         now.addAndGet(9_000);
         OutboxState first = read();
         assertThat(first.origins())
-                .containsExactly(new Origin("here", 0, 210, 0), new Origin("there", 1, 0, 9_000));
+                .containsExactly(
+                        new Origin(table.owner().writer(), 0, 210, 0),
+                        new Origin(owner("shop", "there").writer(), 1, 0, 9_000));
         assertThat(first.refusals()).hasSize(OutboxState.MAX_ITEMS);
 
         monitor.retry(new Retry("one", List.of(first.refusals().get(1).id())));

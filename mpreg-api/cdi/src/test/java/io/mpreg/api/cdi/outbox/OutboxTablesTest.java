@@ -57,7 +57,7 @@ class OutboxTablesTest extends OutboxFixture {
         CompletableFuture<Void> other = CompletableFuture.runAsync(() -> compete(relay(table)));
         compete(relay);
         other.join();
-        drain(relay);
+        drainLater(relay);
         assertThat(node.delivered)
                 .containsExactlyElementsOf(
                         IntStream.range(0, 450).mapToObj(i -> "q " + i).toList());
@@ -79,8 +79,8 @@ class OutboxTablesTest extends OutboxFixture {
                 Connection other = server.connect()) {
             long first = sendIn(one);
             long second = sendIn(other);
-            table.delete(one, database.dialect(), List.of(first));
-            table.delete(other, database.dialect(), List.of(second));
+            table.delete(one, first);
+            table.delete(other, second);
             one.commit();
             other.commit();
         }
@@ -151,18 +151,6 @@ class OutboxTablesTest extends OutboxFixture {
     }
 
     @Test
-    void oldRowsOfTheSameApplicationOrOriginAreTakenOver() throws Exception {
-        write(table("shop", "there"), "q", 1);
-        write(table("shop-1.0", "here"), "q", 2);
-        write(table("other", "there"), "q", 3);
-        drain(relay);
-        assertThat(node.delivered).isEmpty();
-        now.addAndGet(PAST_TAKEOVER_MS);
-        drain(relay);
-        assertThat(node.delivered).containsExactly("q 1", "q 2");
-    }
-
-    @Test
     void theRowsOfAFormerVersionCountAsTheApplicationsOwn() throws Exception {
         OutboxRelay heir = relay(table, Edition.of("0.5"));
         write(table("shop-1.0", "there"), "q", 1);
@@ -174,8 +162,7 @@ class OutboxTablesTest extends OutboxFixture {
         drain(heir);
         assertThat(node.delivered).containsExactly("q 3", "q 5");
 
-        now.addAndGet(PAST_TAKEOVER_MS);
-        drain(heir);
+        run(7, heir);
         assertThat(node.delivered).containsExactly("q 3", "q 5", "q 1");
 
         OutboxMonitor monitor =
@@ -248,10 +235,8 @@ class OutboxTablesTest extends OutboxFixture {
         write(table, "q", 1);
         database.local(
                 connection -> {
-                    table.refuse(
-                            connection,
-                            table.due(connection, database.dialect(), true, Set.of(), 1).get(0),
-                            "a" + "😀".repeat(1000));
+                    new RowChanges(database.dialect())
+                            .refuse(connection, heads(table).get(0), "a" + "😀".repeat(1000));
                     return true;
                 });
         assertThat(server.sql("SELECT REFUSAL FROM MPREG_OUTBOX"))

@@ -44,7 +44,9 @@ class RowsInMemoryTest extends OutboxFixture {
 
     @BeforeEach
     void catchUp() {
+        write(table, "first", 0);
         drain(direct);
+        node.delivered.clear();
         server.pool = () -> recording(server.connect());
     }
 
@@ -144,10 +146,7 @@ class RowsInMemoryTest extends OutboxFixture {
         }
         sender.commit();
         now.addAndGet(RelayLoop.POLL_MS);
-        direct.relay(this::deliver);
-        assertThat(statements.stream().anyMatch(sql -> sql.startsWith("UPDATE")))
-                .as("a lock for each row")
-                .isEqualTo(database.dialect() != Dialect.POSTGRESQL);
+        step(direct, this::deliver);
         assertThat(hasSearched()).isTrue();
 
         drain(direct);
@@ -280,22 +279,21 @@ class RowsInMemoryTest extends OutboxFixture {
     }
 
     @Test
-    void aKeyWaitsForTheRowOfAnotherServerUntilItsTakeoverAfterADay() throws Exception {
+    void aKeyWaitsForTheRowOfAnotherServerUntilItsTakeover() throws Exception {
         write(table("shop", "there"), operations.send("q", QueueMessage.of(1).orderingKey("k")));
         new Sender().send("q", QueueMessage.of(2).orderingKey("k")).commit();
         drain(direct);
         assertThat(node.delivered).isEmpty();
-        now.addAndGet(24 * 3_600_000);
-        drain(direct);
+        run(7, direct);
         assertThat(node.delivered).containsExactly("q 1", "q 2");
     }
 
     @Test
     void aRowThatAnotherServerHasSentIsNotSentAgain() throws Exception {
         Sender slow = new Sender().send(1);
-        now.addAndGet(PAST_TAKEOVER_MS);
         slow.commit();
-        drain(relay(table("shop", "there")));
+        run(7, relay(table("shop", "there")));
+        assertThat(node.delivered).containsExactly("q 1");
         drain(direct);
         assertThat(node.delivered).containsExactly("q 1");
     }
@@ -320,15 +318,14 @@ class RowsInMemoryTest extends OutboxFixture {
     void onlyTheRelaysOwnCommitSkipsTheWaitForTheDisk() throws Exception {
         assumeTrue(database.dialect() == Dialect.POSTGRESQL);
         new Sender().send(1).commit();
-        var head = memory.take(now.get()).orElseThrow().get(0).head;
+        var heads = heads(table);
         try (Connection connection = server.connect();
                 Statement show = connection.createStatement()) {
             connection.setAutoCommit(false);
-            assertThat(table.lockOwn(connection, Dialect.POSTGRESQL, List.of(head))).isOne();
-            for (String expected : List.of("off 1min", "on 0")) {
+            new RowChanges(Dialect.POSTGRESQL).delete(connection, heads);
+            for (String expected : List.of("off", "on")) {
                 try (ResultSet value =
-                        show.executeQuery(
-                                "SELECT current_setting('synchronous_commit') || ' ' || current_setting('idle_in_transaction_session_timeout')")) {
+                        show.executeQuery("SELECT current_setting('synchronous_commit')")) {
                     assertThat(value.next() ? value.getString(1) : "").isEqualTo(expected);
                 }
                 connection.commit();
