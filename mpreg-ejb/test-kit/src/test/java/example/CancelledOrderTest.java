@@ -12,6 +12,7 @@ import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.MpregFunction;
+import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.NodeRegistry;
@@ -193,6 +194,25 @@ class CancelledOrderTest {
 
         assertThat(stateLater("o")).isEqualTo(WorkflowState.CANCELLED);
         assertThat(shop.shipped()).isNotEmpty().doesNotContain("o");
+    }
+
+    @Test
+    void aCancellationDoesNotOvertakeTheSignalBeforeIt() {
+        start("0.6", OUTBOX);
+        Command waits = Command.of("ship", "ship", Ref.signal("paid"), Ref.signal("packed"));
+        List<String> orders = IntStream.range(0, 200).mapToObj(n -> "o" + n).toList();
+        orders.forEach(id -> rpc.submit(RpcRequest.of(waits).requestId(id)));
+
+        shop.commit(
+                joined ->
+                        orders.forEach(
+                                id -> {
+                                    joined.signal(id, "paid", Map.of("$ref", id));
+                                    joined.cancel(id);
+                                }));
+
+        assertThat(stateLater("o199")).isEqualTo(WorkflowState.CANCELLED);
+        assertThat(node.client().queues().info("unroutable")).isEmpty();
     }
 
     @Test

@@ -133,7 +133,7 @@ public class GeneratedIdsTest {
                     .commit(
                             mpreg -> {
                                 parcels.forEach(parcel -> mpreg.queues().send("parcels", parcel));
-                                IntStream.range(0, 500).forEach(n -> parcels.get(n).id = n + 1);
+                                IntStream.range(0, 500).forEach(n -> parcels.get(n).id = n + 1L);
                             });
 
             assertThat(arrived(node))

@@ -29,6 +29,7 @@ import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.v050.OlderKeepers;
+import io.mpreg.engine.rpc.workflow.SignalCarrier;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
@@ -228,9 +229,9 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                 new CallDraft(
                         listening.map(call::withListener).orElse(call), caller, plain.timeout());
         CompletableFuture<String> stored =
-                DeferredCall.cancelled(request)
-                        .map(id -> cancelOrKeep(id, request, draft))
-                        .orElseGet(() -> store(request, draft));
+                request.kind().filter(WorkflowFunctions::carries).isPresent()
+                        ? carryOutOrKeep(request, draft)
+                        : store(request, draft);
         // One that this misses ends at its deadline.
         listening.ifPresent(
                 id -> {
@@ -245,21 +246,38 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                 : cluster.submissions().submit(draft);
     }
 
-    /* A stored cancellation runs later, so the next signal could overtake it. It is stored only if it has to wait, or to report its refusal. */
-    private CompletableFuture<String> cancelOrKeep(String id, RpcRequest request, CallDraft draft) {
-        return cancelIfKnown(requireShort("requestId", id))
+    /* A stored signal or cancellation runs later, so the next one could overtake it. It is stored only if it has to wait, or to report its refusal. */
+    private CompletableFuture<String> carryOutOrKeep(RpcRequest request, CallDraft draft) {
+        Optional<String> cancelled =
+                DeferredCall.cancelled(request).map(id -> requireShort("requestId", id));
+        return CompletableFuture.completedFuture(draft.call())
+                .thenCompose(
+                        call ->
+                                cancelled
+                                        .map(this::cancelIfKnown)
+                                        .orElseGet(() -> deliverSignalOf(call)))
                 .exceptionally(failure -> false)
                 .thenComposeAsync(
                         done -> {
                             if (done) {
                                 return CompletableFuture.completedFuture(draft.id());
                             }
-                            if (cluster != null) {
+                            if (cancelled.isPresent() && cluster != null) {
                                 OlderKeepers.requireNone(cluster.releaseGate());
                             }
                             return store(request, draft);
                         },
                         durable.services().host().platform().workers());
+    }
+
+    private CompletableFuture<Boolean> deliverSignalOf(StoredCall carrier) {
+        return SignalCarrier.signalOf(carrier, durable.services().workflows())
+                .map(
+                        signal -> {
+                            caller.gate().admitPayload(signal.payload());
+                            return deliver(signal);
+                        })
+                .orElseGet(() -> CompletableFuture.completedFuture(false));
     }
 
     private <T> CompletableFuture<T> ask(

@@ -54,7 +54,7 @@ record BuiltInSteps(
                                     case WorkflowFunctions.AWAIT ->
                                             awaitEnd(peers, text(args, 0), seen);
                                     case WorkflowFunctions.SIGNAL ->
-                                            deliver(peers, signal(step, args));
+                                            deliver(peers, signal(resident.id, step, args));
                                     case WorkflowFunctions.CANCEL -> cancel(peers, text(args, 0));
                                     default -> done(args.isEmpty() ? Payload.NULL : args.get(0));
                                 })
@@ -70,9 +70,10 @@ record BuiltInSteps(
                         });
     }
 
-    private SentSignal signal(CommandPlan step, List<Payload> args) {
+    /** Returns the signal that a step of a workflow sends. */
+    static SentSignal signal(String workflow, CommandPlan step, List<Payload> args) {
         return new SentSignal(
-                step.index() == 0 ? resident.id : resident.id + ":" + step.name(),
+                step.index() == 0 ? workflow : workflow + ":" + step.name(),
                 text(args, 0),
                 text(args, 1),
                 args.size() > 2 ? args.get(2) : Payload.NULL,
