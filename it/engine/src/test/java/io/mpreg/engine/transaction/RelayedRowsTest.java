@@ -2,6 +2,7 @@ package io.mpreg.engine.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.engine.queue.spi.UnsettledSends;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
@@ -318,6 +319,24 @@ class RelayedRowsTest {
                 events ? published(2) : deferred.call(WorkflowFunctions.carrier("w", "paid", 2)));
         lab.pass(3_000);
         assertThat(isEnded()).isTrue();
+    }
+
+    @Test
+    void theSendsThatAQueueForgetsBeforeTheyAreSettledAreCounted() {
+        create(1, false);
+        int batch = 1024;
+        for (int sent = 0; sent <= UnsettledSends.MAX_SENDS; sent += batch) {
+            assertThat(displaced()).isZero();
+            DeferredOperation[] rows =
+                    IntStream.range(0, batch).mapToObj(this::row).toArray(DeferredOperation[]::new);
+            assertThat(relay(lab.owner("a", "q"), rows)).isEmpty();
+        }
+        assertThat(displaced()).isEqualTo(batch);
+    }
+
+    private long displaced() {
+        Map<String, Object> metrics = lab.client(lab.owner("a", "q")).monitor().metrics();
+        return ((Number) metrics.get("queue.displacedSends")).longValue();
     }
 
     private boolean isEnded() {

@@ -46,6 +46,7 @@ public record QueueSystem(QueueEngine engine, QueueStore store, ReplicaDisk repl
         node.gate().findQueuePatternsBy(engine::patternsOf);
         monitor.gauge("queue.leftOut", engine::leftOut);
         monitor.gauge("queue.beyondLimits", engine::beyondLimits);
+        monitor.gauge("queue.displacedSends", engine::displacedSends);
         monitor.activities().add(MpregSystem.QUEUE, engine::activities);
         if (store instanceof JournalStore journal) {
             registerGauges(monitor, journal);

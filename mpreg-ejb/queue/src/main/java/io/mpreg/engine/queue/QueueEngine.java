@@ -365,6 +365,11 @@ public final class QueueEngine implements AutoCloseable {
         return served.shared().beyondLimits.sum();
     }
 
+    /** Returns the sends that queues have forgotten although their source may repeat them. */
+    public long displacedSends() {
+        return served.shared().displacedSends.sum();
+    }
+
     /** Reports the deliveries that consumers of this node's queues have and have not settled. */
     public void activities(Consumer<Activity> sink) {
         served.all().forEach(queue -> queue.activities(sink));

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** The order desk sample invoices its committed orders, and only those. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 public class OrderDeskIT extends NodeFixture {
+    /** The rows of the inbox without the relay's claim. */
+    private static final String RECEIVED = "MPREG_INBOX WHERE RECEIVER <> '#relay'";
 
     private static final TestDatabase DATABASE = TestDatabase.h2();
     private static final HttpClient HTTP =
@@ -49,7 +51,7 @@ public class OrderDeskIT extends NodeFixture {
         eventually(() -> assertThat(topics).filteredOn("order-desk.invoiced"::equals).hasSize(20));
         eventually(() -> assertThat(DATABASE.count("MPREG_OUTBOX")).isZero());
         assertThat(topics).hasSize(40);
-        assertThat(DATABASE.count("MPREG_INBOX")).isEqualTo(20);
+        assertThat(DATABASE.count(RECEIVED)).isEqualTo(20);
         assertThat(Node.get("/orders/api/summary"))
                 .contains(
                         "\"orders\":20",
@@ -69,7 +71,7 @@ public class OrderDeskIT extends NodeFixture {
                 () ->
                         assertThat(Node.get("/orders/api/closings"))
                                 .containsPattern("\"next\":\"[-0-9]+T0[12]:00"));
-        long inbox = DATABASE.count("MPREG_INBOX");
+        long inbox = DATABASE.count(RECEIVED);
         long orders = DATABASE.count("orders");
 
         HttpRequest run =
@@ -83,7 +85,7 @@ public class OrderDeskIT extends NodeFixture {
         assertThat(Node.get("/orders/api/closings"))
                 .contains("\"orders\":" + orders, "\"cents\":" + orders * 100_000);
         assertThat(DATABASE.count("closings")).isOne();
-        assertThat(DATABASE.count("MPREG_INBOX")).isEqualTo(inbox + 1);
+        assertThat(DATABASE.count(RECEIVED)).isEqualTo(inbox + 1);
     }
 
     @Test

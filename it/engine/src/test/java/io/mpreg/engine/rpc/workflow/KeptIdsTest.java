@@ -203,7 +203,7 @@ class KeptIdsTest extends ClusterFixture {
                                                                                         "nobody",
                                                                                         "misspelt",
                                                                                         n))))
-                .hasMessageContaining("2 signals wait");
+                .hasMessageContaining("2 signals or cancellations wait");
 
         assertThat(pay("c")).isFalse();
         submit("c", "order", CHARGE);

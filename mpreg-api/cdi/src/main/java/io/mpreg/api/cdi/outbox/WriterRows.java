@@ -190,18 +190,18 @@ record WriterRows(Database database, Supplier<List<String>> application, String 
         return rows;
     }
 
-    /** Works like {@link #read} for rows whose bodies are known. */
+    /** Works like {@link #read} for rows whose bodies are known, and that are unchanged. */
     List<OutboxRow> present(Connection connection, List<OutboxRow> copies, Consumer<Sql> condition)
             throws SQLException {
         Map<Long, OutboxRow> batch = new HashMap<>();
         copies.forEach(row -> batch.put(row.head.sequence(), row));
         List<OutboxRow> rows = new ArrayList<>(copies.size());
         try (PreparedStatement query =
-                        byKey("", batch.keySet(), condition).prepare(connection, "");
+                        byKey(", ORIGIN", batch.keySet(), condition).prepare(connection, "");
                 ResultSet result = query.executeQuery()) {
             while (result.next()) {
                 OutboxRow row = Objects.requireNonNull(batch.get(result.getLong(1)));
-                if (row.head.id().equals(result.getString(2))) {
+                if (row.head.id().equals(result.getString(2)) && row.head.origin().equals(result.getString(4))) {
                     row.choice = Math.min(0, result.getInt(3));
                     rows.add(row);
                 }

@@ -69,6 +69,9 @@ public final class QueueContext {
     /** The messages that full queues have taken. */
     public final LongAdder beyondLimits;
 
+    /** The sends that queues have forgotten although their source may repeat them. */
+    public final LongAdder displacedSends;
+
     /**
      * True once the node stops. A listener that throws from then on may have been refused by it.
      */
@@ -113,6 +116,7 @@ public final class QueueContext {
         this.journalBytes = store::maxBytes;
         this.stopping = new AtomicBoolean();
         this.beyondLimits = new LongAdder();
+        this.displacedSends = new LongAdder();
         this.workers = new Scheduler(platform.workers(), platform, stopping::get);
         this.watchers = new CopyOnWriteArrayList<>();
         this.takeOverWatchers = new CopyOnWriteArrayList<>();
@@ -143,6 +147,7 @@ public final class QueueContext {
         this.journalBytes = own.journalBytes;
         this.stopping = own.stopping;
         this.beyondLimits = own.beyondLimits;
+        this.displacedSends = own.displacedSends;
         this.memory = own.memory;
         this.account = own.account;
         this.contentMemory = own.contentMemory;

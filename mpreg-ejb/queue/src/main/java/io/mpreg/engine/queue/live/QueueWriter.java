@@ -552,6 +552,9 @@ public final class QueueWriter {
                             FirstSend known = s.deduplication().find(checked, s.now());
                             if (known == null) {
                                 s.deduplication().add(keys, pinned, mine, s.now());
+                                if (origin.stamp() != null) {
+                                    shared.displacedSends.add(s.deduplication().stamped().takeDisplaced());
+                                }
                             }
                             return Optional.ofNullable(known);
                         })

@@ -199,8 +199,10 @@ public final class UnsettledSends<V> {
         return sends.size();
     }
 
-    /** Returns the number of unsettled sends that have given way to later ones. */
-    public long displaced() {
-        return displaced;
+    /** Returns the number of sends that have given way to later ones since the last call. */
+    public long takeDisplaced() {
+        long count = displaced;
+        displaced = 0;
+        return count;
     }
 }

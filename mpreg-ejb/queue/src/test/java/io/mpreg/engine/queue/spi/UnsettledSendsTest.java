@@ -57,7 +57,8 @@ class UnsettledSendsTest {
             add(stamp(2, 2 + i / 100));
         }
         assertThat(sends.size()).isLessThanOrEqualTo(UnsettledSends.MAX_SENDS);
-        assertThat(sends.displaced()).isGreaterThan(UnsettledSends.MAX_SENDS);
+        assertThat(sends.takeDisplaced()).isGreaterThan(UnsettledSends.MAX_SENDS);
+        assertThat(sends.takeDisplaced()).isZero();
         assertThat(sends.find(first)).isNull();
         assertThat(sends.find(quiet)).isTrue();
     }
