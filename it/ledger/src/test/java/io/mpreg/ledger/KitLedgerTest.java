@@ -122,8 +122,9 @@ class KitLedgerTest {
     }
 
     private static boolean fits(LedgerFault fault, int nodes) {
-        return fault == LedgerFault.VANISH || fault == LedgerFault.ISOLATE
-                ? nodes > 2
-                : nodes > 1 || !fault.needsFailover();
+        return switch (fault) {
+            case VANISH, ISOLATE -> nodes > 2;
+            default -> nodes > 1 || !fault.needsFailover();
+        };
     }
 }
