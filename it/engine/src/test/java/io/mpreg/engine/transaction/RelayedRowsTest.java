@@ -2,7 +2,6 @@ package io.mpreg.engine.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.queue.spi.UnsettledSends;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
@@ -22,6 +21,7 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.engine.queue.cluster.OwnerSteps;
+import io.mpreg.engine.queue.spi.UnsettledSends;
 import io.mpreg.wire.transaction.DeliveryStamp;
 import io.mpreg.wire.transaction.RelayClient;
 import io.mpreg.wire.transaction.RowDelivery;

@@ -201,7 +201,8 @@ record WriterRows(Database database, Supplier<List<String>> application, String 
                 ResultSet result = query.executeQuery()) {
             while (result.next()) {
                 OutboxRow row = Objects.requireNonNull(batch.get(result.getLong(1)));
-                if (row.head.id().equals(result.getString(2)) && row.head.origin().equals(result.getString(4))) {
+                if (row.head.id().equals(result.getString(2))
+                        && row.head.origin().equals(result.getString(4))) {
                     row.choice = Math.min(0, result.getInt(3));
                     rows.add(row);
                 }

@@ -553,7 +553,8 @@ public final class QueueWriter {
                             if (known == null) {
                                 s.deduplication().add(keys, pinned, mine, s.now());
                                 if (origin.stamp() != null) {
-                                    shared.displacedSends.add(s.deduplication().stamped().takeDisplaced());
+                                    shared.displacedSends.add(
+                                            s.deduplication().stamped().takeDisplaced());
                                 }
                             }
                             return Optional.ofNullable(known);
