@@ -19,7 +19,8 @@ import java.util.Set;
  */
 final class Refusals {
     final Map<Ulid, MpregException> byId = new LinkedHashMap<>();
-    private final Map<DeferredOperation, MpregException> refused = new IdentityHashMap<>(0);
+    private final IdentityHashMap<DeferredOperation, MpregException> refused =
+            new IdentityHashMap<>(0);
     private final DeferredSends queues;
     private final OutboxOrder order = new OutboxOrder(this::shareReceiver);
 

@@ -243,7 +243,7 @@ class KeyOrderTest extends OutboxFixture {
     void moreWaitingKeysThanAreTrackedKeepTheirOrder() {
         OutboxRelay passes = relay(table, Edition.of("0.6"));
         for (OutboxTable writer : List.of(there, table)) {
-            int first = writer == there ? 0 : 300;
+            int first = writer.equals(there) ? 0 : 300;
             writeAtOnce(
                     writer,
                     IntStream.range(0, 300)

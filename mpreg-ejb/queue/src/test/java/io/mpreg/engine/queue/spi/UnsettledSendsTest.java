@@ -83,7 +83,7 @@ class UnsettledSendsTest {
         Random random = new Random(seed);
         List<DedupeKey.Stamped> all = new ArrayList<>();
         for (int number = 20; number < 400; number++) {
-            long open = number / 50 * 50;
+            long open = number / 50 * 50L;
             all.add(add(new DeliveryStamp(random.nextInt(3), number, number - 10, open, open + 5)));
         }
         Collections.shuffle(all, random);
