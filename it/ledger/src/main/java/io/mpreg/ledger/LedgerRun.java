@@ -257,7 +257,7 @@ public final class LedgerRun {
         begin.accept("group, function and persistent name");
         version = Version.RENAMED;
         site.deploy(version);
-        for (int posted = 0; posted <= Site.CALLS; posted += FLOOD) {
+        for (int posted = 0; posted <= site.calls(); posted += FLOOD) {
             traffic.post(FLOOD);
             expect.promptly("receipts", "TRUE");
         }

@@ -13,10 +13,10 @@ import java.util.Map;
 public interface Site {
 
     /**
-     * The calls that fill a function. A tenth as many signals may be kept, and a few are while a
-     * node is missing.
+     * The calls that fill a function. A node keeps a tenth as many signals, and while another is
+     * missing it needs room for those of all sagas.
      */
-    int CALLS = 60;
+    int CALLS = 400;
 
     /**
      * The nodes' configuration: that of production, with names and functions that are quickly
@@ -52,6 +52,11 @@ public interface Site {
     int nodes();
 
     String edition();
+
+    /** Returns the calls that fill a function at this site. */
+    default int calls() {
+        return CALLS;
+    }
 
     /** Returns whether a node still runs the release from which the site upgrades. */
     default boolean hasOldNodes() {

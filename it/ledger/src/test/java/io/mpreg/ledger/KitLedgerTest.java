@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agroal.api.AgroalDataSource;
 import io.mpreg.bench.server.DatabaseServer;
+import io.mpreg.ledger.app.Routes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -96,10 +97,18 @@ class KitLedgerTest {
         Supplier<String> title = () -> "seed %d, nodes %d, %s".formatted(seed, nodes, schedule);
         MockPartners partners = new MockPartners();
         tables.clear();
+        // A rename fills a function, which is quicker with a small one.
+        boolean renames = rounds == 1 && faults.get(seed % faults.size()) == LedgerFault.RENAME;
+        int calls = renames ? Routes.DEPTH : Site.CALLS;
         Findings findings;
         try (KitSite site =
                 new KitSite(
-                        nodes, SAGAS_ONLY ? Version.SAGAS : Version.FIRST, pool, partners, seed)) {
+                        nodes,
+                        SAGAS_ONLY ? Version.SAGAS : Version.FIRST,
+                        calls,
+                        pool,
+                        partners,
+                        seed)) {
             findings =
                     new LedgerRun(site, database, tables, partners, seed, schedule::add)
                             .run(

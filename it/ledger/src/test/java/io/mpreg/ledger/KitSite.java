@@ -46,6 +46,7 @@ final class KitSite implements Site, AutoCloseable {
     private final String edition = System.getProperty("ledger.edition", EDITIONS.get(0));
     private final CommitTrap trap;
     private final Version first;
+    private final int calls;
     private final TestCluster cluster;
 
     /** The beans that a server would supply. */
@@ -68,12 +69,20 @@ final class KitSite implements Site, AutoCloseable {
         }
     }
 
-    KitSite(int nodes, Version first, DataSource pool, MockPartners partners, long seed) {
+    KitSite(
+            int nodes,
+            Version first,
+            int calls,
+            DataSource pool,
+            MockPartners partners,
+            long seed) {
+        this.calls = calls;
         this.first = first;
         trap = new CommitTrap(seed);
         CURRENT.set(new Surroundings(pool, partners, trap));
         Map<String, String> keys = new HashMap<>(NODE_KEYS);
         keys.putAll(Site.applicationKeys(edition, DATA_SOURCE));
+        keys.put("mpreg.rpc.durable-calls", Integer.toString(calls));
         // Each start of a node reads its journals to their ends.
         keys.put("mpreg.journal.segment-size", "256KiB");
         if (nodes == 2) {
@@ -138,6 +147,11 @@ final class KitSite implements Site, AutoCloseable {
     @Override
     public String edition() {
         return edition;
+    }
+
+    @Override
+    public int calls() {
+        return calls;
     }
 
     @Override
