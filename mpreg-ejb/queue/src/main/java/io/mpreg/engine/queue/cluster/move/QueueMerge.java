@@ -10,6 +10,7 @@ import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.state.QueueState;
+import io.mpreg.engine.queue.v050.OlderOwners;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,7 +121,7 @@ final class QueueMerge {
         cursors = queue.stream().isPresent() ? state.streamGroups().export() : List.of();
         cancellation =
                 state.deduplication().receipts().cancellation(queue.number()).stream().toList();
-        return all;
+        return OlderOwners.readable(all, context.cluster().releaseGate());
     }
 
     private CompletableFuture<Void> beginLog() {

@@ -13,6 +13,7 @@ import io.mpreg.engine.queue.host.HostedQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.QueueContents;
+import io.mpreg.engine.queue.v050.OlderOwners;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.List;
@@ -229,7 +230,7 @@ final class RelocationAttempt {
                                     queue.stream().isPresent()
                                             ? state.streamGroups().export()
                                             : List.of();
-                            return listed;
+                            return OlderOwners.readable(listed, context.cluster().releaseGate());
                         });
         contents = all;
         // The stored definition is about to be marked as sealed (closed for the move). First wait
