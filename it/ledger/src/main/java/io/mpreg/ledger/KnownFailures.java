@@ -1,7 +1,6 @@
 package io.mpreg.ledger;
 
 import static io.mpreg.ledger.LedgerFault.BLIND;
-import static io.mpreg.ledger.LedgerFault.CUT;
 import static io.mpreg.ledger.LedgerFault.ISOLATE;
 import static io.mpreg.ledger.LedgerFault.STANDBY;
 import static io.mpreg.ledger.LedgerFault.VANISH;
@@ -36,10 +35,6 @@ final class KnownFailures {
                             Set.of(VANISH, ISOLATE, BLIND),
                             Set.of("called healthy"),
                             "a wait for a lock raises no alert"),
-                    new Row(
-                            Set.of(CUT),
-                            Set.of("paused"),
-                            "some work that a cut-off server has begun moves late"),
                     new Row(
                             Set.of(STANDBY),
                             Set.of(
