@@ -35,6 +35,15 @@ class MergeReceiptsTest {
     }
 
     @Test
+    void aLongMergeDisplacesNoneOfASend() {
+        receipts.addOfSend(receipts.issue(1, new Ulid(1, 0), 7, 1, 0));
+        for (int i = 1; i <= StoredMark.MAX_RECEIPTS; i++) {
+            take(i);
+        }
+        assertThat(groups(0, 0, 0)).isOne();
+    }
+
+    @Test
     void itLastsThirtyDaysAndCoversNoLaterSend() {
         take(0);
         assertThat(groups(0, 0, Duration.ofDays(29).toMillis())).isOne();

@@ -4,6 +4,7 @@ import static io.mpreg.engine.queue.cluster.OwnerSteps.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
@@ -17,11 +18,15 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Merges from c to a, which leave their messages on both nodes. */
 class BrokenMergeTest {
     private static final ConsumerSpec Q = ConsumerSpec.of("q");
+    private static final SubscriptionSpec NAME =
+            SubscriptionSpec.of("t").durable("n").persistent(true);
+    private static final Publication KEPT = Publication.on("t").guarantee(Guarantee.AT_LEAST_ONCE);
 
     private final OwnerSteps lab =
             new OwnerSteps(
@@ -173,30 +178,54 @@ class BrokenMergeTest {
         assertThat(got).hasSizeGreaterThan(2).doesNotHaveDuplicates();
     }
 
-    @Test
-    void aPublicationThatWasSentToTwoHomesOfANameComesOnce() {
-        SubscriptionSpec name = SubscriptionSpec.of("t").durable("n").persistent(true);
-        lab.application("c").topics().subscribe(name, Integer.class, one -> {}).close();
-        lab.pass(1_000);
-        var sent =
-                lab.application("b")
-                        .topics()
-                        .publishAsync(
-                                Publication.on("t").payload(1).guarantee(Guarantee.AT_LEAST_ONCE));
-        until(() -> lab.disk("c").size() > 0);
+    /** Lets c store a publication, and be lost before it confirms that. */
+    private String sendToTwoHomes(Publication publication) {
+        int before = lab.disk("c").size();
+        var unused = lab.application("b").topics().publishAsync(publication);
+        until(() -> lab.disk("c").size() > before);
         lab.network().isolate("c");
         lab.lose("c");
-        lab.await(sent);
-        String home = lab.disk("a").size() > 0 ? "a" : "b";
-        List<Integer> got = new ArrayList<>();
-        lab.application(home.equals("a") ? "b" : "a")
-                .topics()
-                .<Integer>subscribe(name, Integer.class, one -> got.add(one.body()));
+        until(() -> lab.disk("a").size() + lab.disk("b").size() > 0);
         lab.pass(1_000);
+        return lab.disk("a").size() > 0 ? "a" : "b";
+    }
+
+    private List<Integer> subscribe(String id) {
+        List<Integer> got = new ArrayList<>();
+        lab.application(id)
+                .topics()
+                .<Integer>subscribe(NAME, Integer.class, one -> got.add(one.body()));
+        lab.pass(1_000);
+        return got;
+    }
+
+    private void createName() {
+        lab.application("c").topics().subscribe(NAME, Integer.class, one -> {}).close();
+        lab.pass(1_000);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"AT_LEAST_ONCE", "FIRE_AND_FORGET"})
+    void aPublicationThatWasSentToTwoHomesOfANameComesOnce(Guarantee guarantee) {
+        createName();
+        String home = sendToTwoHomes(KEPT.payload(1).guarantee(guarantee));
+        List<Integer> got = subscribe(home.equals("a") ? "b" : "a");
         restart(home);
         lab.heal();
         bringBack("c");
         assertThat(got).containsExactly(1);
+    }
+
+    @Test
+    void suchAPublicationHidesNoOtherWithItsId() {
+        Publication sameId = KEPT.messageId(new Ulid(1, 1));
+        createName();
+        lab.await(lab.application("b").topics().publishAsync(sameId.payload(0)));
+        sendToTwoHomes(sameId.payload(1));
+        List<Integer> got = subscribe("a");
+        lab.heal();
+        bringBack("c");
+        assertThat(got).containsExactly(1, 0);
     }
 
     @Test

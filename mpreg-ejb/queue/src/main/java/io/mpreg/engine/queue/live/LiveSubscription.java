@@ -6,17 +6,14 @@ import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.topic.SlowConsumerPolicy;
-import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.DroppedMessage;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.state.CallLimits;
 import io.mpreg.engine.queue.state.QueueEffects;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -27,9 +24,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class LiveSubscription {
 
-    /** The sends that four nodes can have had under way when a former owner was lost. */
-    private static final int MAX_REPEATS = 10_000;
-
     private final LiveQueue queue;
     private final QueueCapacity capacity;
     private volatile QueueSubscription terms;
@@ -39,10 +33,6 @@ final class LiveSubscription {
 
     /** The sends under way that have not taken their capacity. */
     private final AtomicInteger unreserved = new AtomicInteger();
-
-    /** The stored sends that a former owner may have too. One that is displaced can come twice. */
-    private final Set<Ulid> repeats =
-            Collections.synchronizedSet(RecentMap.setOfLastAdded(MAX_REPEATS));
 
     LiveSubscription(LiveQueue queue, QueueCapacity capacity, QueueSubscription terms) {
         this.queue = queue;
@@ -110,9 +100,6 @@ final class LiveSubscription {
             CallLimits.user(send.message.content().headers())
                     .ifPresent(user -> countWrite(send, user));
         }
-        if (send.message.origin().repeat() && queue.settings().replicas() == 1) {
-            send.outcome.thenAccept(receipt -> repeats.add(receipt.messageId()));
-        }
         if (!send.reserved) {
             unreserved.incrementAndGet();
             send.outcome.whenComplete((receipt, failure) -> unreserved.decrementAndGet());
@@ -125,10 +112,6 @@ final class LiveSubscription {
         send.outcome.whenComplete(
                 (receipt, failure) ->
                         queue.run(state -> state.subscription().calls().writeEnded(id)));
-    }
-
-    boolean hasStoredRepeat(Ulid id) {
-        return repeats.contains(id);
     }
 
     private MpregException lackOfMemory() {

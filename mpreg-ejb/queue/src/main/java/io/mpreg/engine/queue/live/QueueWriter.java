@@ -124,11 +124,6 @@ public final class QueueWriter {
         }
     }
 
-    /** Returns whether this name has had a message because a former owner did not confirm it. */
-    public boolean hasStoredRepeat(Ulid id) {
-        return queue.subscription().filter(name -> name.hasStoredRepeat(id)).isPresent();
-    }
-
     /** See {@link QueueCapacity#onNextRelease}. */
     public void onNextRelease(Runnable action) {
         capacity.onNextRelease(action);
@@ -323,14 +318,14 @@ public final class QueueWriter {
 
     /* Senders repeat their open sends at the new home of a name. A new leader repeats due times, and cannot tell which of them its predecessor has sent. */
     private boolean mayBeAtFormerHome(StoredMessage message) {
-        DedupeKey.InSeries place = message.head().terms().seriesKey(message.head().id());
-        if (place == null) {
-            return message.origin().repeat()
-                    && queue.subscription().isPresent()
-                    && queue.settings().replicas() == 1
-                    && message.head().terms().guarantee() != Guarantee.FIRE_AND_FORGET;
+        if (queue.settings().replicas() > 1) {
+            return false;
         }
-        return queue.settings().replicas() == 1
+        if (message.origin().repeat() && queue.subscription().isPresent()) {
+            return true;
+        }
+        DedupeKey.InSeries place = message.head().terms().seriesKey(message.head().id());
+        return place != null
                 && !shared.routes(queue.name())
                 && queue.call(s -> s.deduplication().isAmongFirst(place));
     }
@@ -344,7 +339,8 @@ public final class QueueWriter {
                 pending.outcome.thenRun(
                         () -> {
                             remember(receipt);
-                            ReceiptBook.add(queue, receipt);
+                            queue.run(
+                                    s -> receipt.forEach(s.deduplication().receipts()::addOfSend));
                         });
     }
 

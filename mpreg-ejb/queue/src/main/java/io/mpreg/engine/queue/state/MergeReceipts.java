@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The last messages that a queue has stored and that a merge may bring again. Guarded by the
@@ -23,12 +24,20 @@ public final class MergeReceipts {
     /** The most by which a time slips when it is converted between the clocks of nodes. */
     private static final long SLIP = Duration.ofSeconds(20).toMillis();
 
-    private final Map<Message, Taken> all = RecentMap.lastAdded(StoredMark.MAX_RECEIPTS);
+    private final Map<Message, Taken> merged = RecentMap.lastAdded(StoredMark.MAX_RECEIPTS);
+
+    /** The share of sends. Their twins end a backlog, whose merge must not displace them. */
+    private final Map<Message, Taken> sent = RecentMap.lastAdded(StoredMark.MAX_RECEIPTS);
+
     private long epoch;
 
     private record Message(Ulid id, long print) {}
 
-    private record Taken(long groups, long until) {}
+    private record Taken(long groups, long until) {
+        Taken and(Taken other) {
+            return new Taken(groups | other.groups, Math.max(until, other.until));
+        }
+    }
 
     /** Returns a receipt for a message that is stored now. It counts once it is added. */
     public StoredMark issue(int queue, Ulid id, long print, long groups, long now) {
@@ -38,7 +47,7 @@ public final class MergeReceipts {
     /** Returns the receipt of another part as one of this queue, unless it has that already. */
     public Optional<StoredMark> inherit(int queue, StoredMark theirs, long groups) {
         Message message = new Message(theirs.id(), ((Receipt) theirs.key()).print());
-        Taken mine = all.get(message);
+        Taken mine = shareOf(message).get(message);
         return (groups & ~(mine == null ? 0 : mine.groups)) == 0
                 ? Optional.empty()
                 : Optional.of(mark(queue, message, new Taken(groups, theirs.until())));
@@ -46,22 +55,40 @@ public final class MergeReceipts {
 
     /** Adds a stored receipt. */
     public void add(StoredMark mark) {
+        add(mark, false);
+    }
+
+    /** Adds the receipt of a send that a former home may have too. */
+    public void addOfSend(StoredMark mark) {
+        add(mark, true);
+    }
+
+    private void add(StoredMark mark, boolean ofSend) {
         Receipt receipt = (Receipt) mark.key();
         if (receipt.epoch() > epoch) {
             epoch = receipt.epoch();
-            all.clear();
+            merged.clear();
+            sent.clear();
         }
         if (receipt.epoch() == epoch) {
-            all.merge(
-                    new Message(mark.id(), receipt.print()),
-                    new Taken(receipt.groups(), mark.until()),
-                    (a, b) -> new Taken(a.groups | b.groups, Math.max(a.until, b.until)));
+            Message message = new Message(mark.id(), receipt.print());
+            (ofSend ? sent : shareOf(message))
+                    .merge(message, new Taken(receipt.groups(), mark.until()), Taken::and);
         }
+    }
+
+    private Map<Message, Taken> shareOf(Message message) {
+        return sent.containsKey(message) ? sent : merged;
+    }
+
+    private Stream<Map.Entry<Message, Taken>> all() {
+        return Stream.concat(merged.entrySet().stream(), sent.entrySet().stream());
     }
 
     /** Returns the groups that have had a message. One that was sent after its receipt is new. */
     public long groups(StoredHead head, long print, long now) {
-        Taken taken = all.get(new Message(head.id(), print));
+        Message message = new Message(head.id(), print);
+        Taken taken = shareOf(message).get(message);
         return taken == null || taken.until <= now || head.sentAt() > taken.until - LIFE + SLIP
                 ? 0
                 : taken.groups;
@@ -70,15 +97,13 @@ public final class MergeReceipts {
     /** Returns the mark that cancels all receipts and outlasts them; empty if there are none. */
     public Optional<StoredMark> cancellation(int queue) {
         Receipt nothing = new Receipt(epoch + 1, 0, 0);
-        return all.values().stream()
-                .map(Taken::until)
+        return all().map(one -> one.getValue().until)
                 .max(Long::compare)
                 .map(last -> new StoredMark(queue, nothing, new Ulid(0, 0), last + SLIP));
     }
 
     List<StoredMark> marks(int queue, long now) {
-        all.values().removeIf(taken -> taken.until <= now);
-        return all.entrySet().stream()
+        return all().filter(one -> one.getValue().until > now)
                 .map(one -> mark(queue, one.getKey(), one.getValue()))
                 .toList();
     }

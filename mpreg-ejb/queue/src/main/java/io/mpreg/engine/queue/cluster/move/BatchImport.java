@@ -109,7 +109,6 @@ final class BatchImport {
         }
         batch.messages().stream()
                 .filter(one -> !known.contains(one.message().head().id()))
-                .filter(one -> !queue.writer().hasStoredRepeat(one.message().head().id()))
                 .forEach(one -> split(one, twins(one.message(), present)));
         store.drive();
         return Futures.forAll(
