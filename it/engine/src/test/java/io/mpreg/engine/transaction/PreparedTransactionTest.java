@@ -18,6 +18,7 @@ import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.CommitTimes;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
@@ -25,7 +26,9 @@ import io.mpreg.api.transaction.UndecidedTransaction;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.queue.spi.client.PublicationProgress;
 import io.mpreg.engine.time.Platform;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,9 +37,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of prepared transactions and outbox deliveries. */
 class PreparedTransactionTest {
@@ -291,49 +297,98 @@ class PreparedTransactionTest {
                 .containsExactly(true, false, true);
     }
 
-    @Test
-    void aRefusedSecondPhaseIsRepeatedWithoutTheQueueCopies() {
-        bind("a");
-        AtomicBoolean full = new AtomicBoolean(true);
-        List<Ulid> published = new ArrayList<>();
+    /** Returns a client of another engine on the node's store, whose targets a handler plays. */
+    private TransactionClient clientWith(InvocationHandler handler) {
         OperationTargets targets =
                 (OperationTargets)
                         Proxy.newProxyInstance(
                                 getClass().getClassLoader(),
                                 new Class<?>[] {OperationTargets.class},
-                                (self, method, args) ->
-                                        switch (method.getName()) {
-                                            case "check" -> Set.of("a");
-                                            case "copy" ->
-                                                    node.node
-                                                            .exchange()
-                                                            .deferred()
-                                                            .copy("a", (Publication) args[1]);
-                                            default -> {
-                                                if (full.get()) {
-                                                    throw MpregLimitException.of(
-                                                            "another node lags", 1);
-                                                }
-                                                yield published.add(
-                                                        ((Publication) args[1])
-                                                                .messageId()
-                                                                .orElseThrow());
-                                            }
-                                        });
+                                handler);
         ClientContext context =
                 new ClientContext(
                         Caller.local("shop"), Codecs.plain(), node.node.gate(), Runnable::run);
+        return new TransactionEngine(
+                        node.node.queues(),
+                        targets,
+                        any -> context,
+                        Optional.empty(),
+                        Optional.empty(),
+                        "n",
+                        new Platform(node.time, node.time, Runnable::run, Thread::new),
+                        MemoryBudget.unlimited())
+                .client(context);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 500})
+    void aSecondPhaseGoesOnAfterARestartWhereItHasFailed(int otherQueues) {
+        for (String name : List.of("served", "missed")) {
+            node.client
+                    .topics()
+                    .subscribe(
+                            SubscriptionSpec.of("t").durable(name).persistent(true),
+                            String.class,
+                            message -> {})
+                    .close();
+        }
+        List<String> names = node.client.queues().list().stream().sorted().toList();
+        TransactionClient failing =
+                clientWith(
+                        (self, method, args) -> {
+                            if (method.getName().equals("check")) {
+                                return Set.of();
+                            }
+                            PublicationProgress progress = (PublicationProgress) args[2];
+                            IntStream.range(0, otherQueues)
+                                    .forEach(i -> progress.reached("other" + i));
+                            progress.reached(names.get(1));
+                            progress.published(true);
+                            throw MpregLimitException.of("another node lags", 1);
+                        });
+        DeferredOperation row =
+                node.deferred.publish(
+                        Publication.on("t").payload("1").guarantee(Guarantee.AT_LEAST_ONCE));
+        assertThat(failing.deliver(List.of(row))).hasSize(1);
+        node.client.queues().send("forces-the-journal", "0");
+        node.restart();
+        List<String> heard = new ArrayList<>();
+        node.client
+                .topics()
+                .<String>subscribe(
+                        SubscriptionSpec.of("t"),
+                        String.class,
+                        message -> heard.add(message.body()));
+
+        assertThat(node.transactions.deliver(List.of(row))).isEmpty();
+        node.settle();
+        assertThat(heard).isEmpty();
+        assertThat(names.stream().map(node::waiting)).containsExactly(List.of("1"), List.of());
+    }
+
+    @Test
+    void aRefusedSecondPhaseIsRepeatedWithoutTheQueueCopies() {
+        bind("a");
+        AtomicBoolean full = new AtomicBoolean(true);
+        List<Ulid> published = new ArrayList<>();
         TransactionClient client =
-                new TransactionEngine(
-                                node.node.queues(),
-                                targets,
-                                any -> context,
-                                Optional.empty(),
-                                Optional.empty(),
-                                "n",
-                                new Platform(node.time, node.time, Runnable::run, Thread::new),
-                                MemoryBudget.unlimited())
-                        .client(context);
+                clientWith(
+                        (self, method, args) ->
+                                switch (method.getName()) {
+                                    case "check" -> Set.of("a");
+                                    case "copy" ->
+                                            node.node
+                                                    .exchange()
+                                                    .deferred()
+                                                    .copy("a", (Publication) args[1]);
+                                    default -> {
+                                        if (full.get()) {
+                                            throw MpregLimitException.of("another node lags", 1);
+                                        }
+                                        yield published.add(
+                                                ((Publication) args[1]).messageId().orElseThrow());
+                                    }
+                                });
         List<DeferredOperation.Publish> all =
                 Stream.of("1", "2", "3")
                         .map(

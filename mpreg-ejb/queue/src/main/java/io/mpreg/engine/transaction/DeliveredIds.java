@@ -4,6 +4,9 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.wire.Sha256;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,6 +25,9 @@ import java.util.Set;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class DeliveredIds {
+    /** The source of all steps, so that the later rows of an outbox do not displace them. */
+    static final String STEPS = "steps";
+
     private static final int MAX_IDS = 100_000;
     private static final int MIN_IDS = 1_000;
 
@@ -49,6 +55,18 @@ final class DeliveredIds {
     /* The id of a first phase that has written to persistent names. Under the operation's own id, which is all that 0.4.0 has stored, the names still need their copies. */
     static Ulid namesId(DeferredOperation operation) {
         return new Ulid(~operation.id().high(), operation.id().low());
+    }
+
+    /** Returns the id of a publication whose second phase has failed after some step. */
+    static Ulid begunId(DeferredOperation operation) {
+        return new Ulid(~operation.id().high(), ~operation.id().low());
+    }
+
+    /** Returns the id of one such step. */
+    static Ulid stepId(DeferredOperation operation, String step) {
+        byte[] text = (operation.id() + step).getBytes(StandardCharsets.UTF_8);
+        ByteBuffer sum = ByteBuffer.wrap(Sha256.digest().digest(text));
+        return new Ulid(sum.getLong(), sum.getLong());
     }
 
     static String source(Caller sender) {

@@ -6,7 +6,6 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.engine.queue.spi.client.PublicationProgress;
 import io.mpreg.engine.time.Clock;
@@ -39,8 +38,6 @@ final class OutboxDeliveries {
     /** The operations of one write; their ids fit into a record of the smallest journal. */
     private static final int BATCH = 200;
 
-    private static final int MAX_UNFINISHED = 10_000;
-
     final LongAdder delivered = new LongAdder();
     final LongAdder duplicates = new LongAdder();
     private final OperationRunner runner;
@@ -54,13 +51,6 @@ final class OutboxDeliveries {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ended = lock.newCondition();
     private final Set<Ulid> inFlight = new HashSet<>();
-
-    /**
-     * The publications whose second phase has failed. One that is displaced here repeats that
-     * phase, as after a restart.
-     */
-    private final Map<Ulid, PublicationProgress> unfinished =
-            Collections.synchronizedMap(RecentMap.lastAdded(MAX_UNFINISHED));
 
     /**
      * Creates the deliveries.
@@ -107,7 +97,12 @@ final class OutboxDeliveries {
                 sender,
                 delivery.operations(),
                 new StampedPhase(
-                        direct, store, sender, delivery, clock, done -> note(sender, done)));
+                        direct,
+                        store,
+                        sender,
+                        delivery,
+                        clock,
+                        done -> note(DeliveredIds.source(sender), done)));
     }
 
     private Map<Ulid, MpregException> deliver(
@@ -158,7 +153,7 @@ final class OutboxDeliveries {
                     ids.contains(one.id())
                             || (one instanceof DeferredOperation.Publish
                                     && (ids.contains(DeliveredIds.namesId(one))
-                                            || unfinished.containsKey(one.id())));
+                                            || ids.contains(DeliveredIds.begunId(one))));
             if (stored) {
                 known.add(one);
             }
@@ -254,52 +249,64 @@ final class OutboxDeliveries {
                         () -> {
                             phase.checkTime();
                             runner.dispatch(sender, operation, one.progress());
-                            unfinished.remove(operation.id());
                             done.add(dispatchId(operation));
                         });
             }
         }
+        List<Ulid> steps = new ArrayList<>(0);
         for (AdmittedOperation one : admitted) {
             MpregException refusal = late.byId.get(one.operation().id());
             if (refusal != null) {
-                refusals.add(one.operation(), interrupted(one, refusal));
+                refusals.add(one.operation(), interrupted(one, refusal, steps));
             }
         }
-        note(sender, done);
+        noteSteps(steps);
+        note(DeliveredIds.source(sender), done);
     }
 
-    private void note(Caller sender, List<Ulid> done) {
+    private void note(String source, List<Ulid> done) {
         if (!done.isEmpty()) {
             long ref = DeferredSends.NO_NOTE;
             try {
                 ref =
                         store.putNotes(
-                                        List.of(
-                                                TransactionNotes.delivered(
-                                                        DeliveredIds.source(sender), done)),
+                                        List.of(TransactionNotes.delivered(source, done)),
                                         Durability.OS)[0];
             } finally {
-                remember(ref, DeliveredIds.source(sender), done);
+                remember(ref, source, done);
             }
         }
     }
 
-    /** Keeps the progress of a publication that has had an effect, and says so in its refusal. */
-    private MpregException interrupted(AdmittedOperation one, MpregException refusal) {
-        if (one.progress().isUntouched()) {
-            return refusal;
+    private void noteSteps(List<Ulid> steps) {
+        for (int from = 0; from < steps.size(); from += BATCH) {
+            try {
+                note(DeliveredIds.STEPS, steps.subList(from, Math.min(steps.size(), from + BATCH)));
+            } catch (MpregException full) {
+                // The rows are refused anyway, and their steps count until the next restart.
+            }
         }
-        unfinished.put(one.operation().id(), one.progress());
-        return RowDelivery.uncertain(refusal);
+    }
+
+    /** Adds the new steps of a publication to a list. Its refusal says if it has had an effect. */
+    private MpregException interrupted(
+            AdmittedOperation one, MpregException refusal, List<Ulid> steps) {
+        DeferredOperation operation = one.operation();
+        List<String> made = one.progress().newSteps();
+        made.forEach(step -> steps.add(DeliveredIds.stepId(operation, step)));
+        boolean begun = ids.contains(DeliveredIds.begunId(operation));
+        if (!begun && !made.isEmpty()) {
+            steps.add(DeliveredIds.begunId(operation));
+        }
+        return begun || !made.isEmpty() ? RowDelivery.uncertain(refusal) : refusal;
     }
 
     private PublicationProgress progress(DeferredOperation resumed) {
-        PublicationProgress progress = unfinished.get(resumed.id());
-        if (progress == null) {
-            progress = new PublicationProgress();
-            if (ids.contains(DeliveredIds.namesId(resumed))) {
-                progress.reachedNames();
-            }
+        PublicationProgress progress =
+                new PublicationProgress(step -> ids.contains(DeliveredIds.stepId(resumed, step)));
+        if (ids.contains(DeliveredIds.namesId(resumed))
+                && !ids.contains(DeliveredIds.begunId(resumed))) {
+            progress.reachedNames();
         }
         return progress;
     }

@@ -225,6 +225,24 @@ public final class GuaranteedPublisher {
         awaitReceivers(message, order());
         StorageOutcomes outcomes = new StorageOutcomes();
         outcomes.resume(message, progress);
+        try {
+            startRest(context, publication, message, progress, outcomes);
+        } finally {
+            // The caller may store the progress, so it must have each copy that was started.
+            CompletableFuture<Void> settled = outcomes.settled();
+            names.ifPresentOrElse(all -> all.await(settled), () -> publisher.result(settled));
+        }
+        // A listener that stores messages itself has no queue, so only another dispatch reaches it.
+        progress.published(!outcomes.hasFailedListener());
+        outcomes.throwRefusal(publication, message.id());
+    }
+
+    private void startRest(
+            ClientContext context,
+            Publication publication,
+            UnifiedMessage message,
+            PublicationProgress progress,
+            StorageOutcomes outcomes) {
         Optional<PublicationExport.Shipment> shipment =
                 publisher.shipment(context.caller(), message, publication.requiredAcks());
         if (progress.isPublished()) {
@@ -245,11 +263,6 @@ public final class GuaranteedPublisher {
                                             outcomes.sending(link, outcomes.track(link, sent)));
         }
         progress.published(true);
-        CompletableFuture<Void> settled = outcomes.settled();
-        names.ifPresentOrElse(all -> all.await(settled), () -> publisher.result(settled));
-        // A listener that stores messages itself has no queue, so only another dispatch reaches it.
-        progress.published(!outcomes.hasFailedListener());
-        outcomes.throwRefusal(publication, message.id());
     }
 
     /**

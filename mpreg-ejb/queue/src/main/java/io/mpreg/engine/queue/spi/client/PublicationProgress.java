@@ -1,8 +1,10 @@
 package io.mpreg.engine.queue.spi.client;
 
 import io.mpreg.engine.topic.QueueKind;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * The receivers that have a committed publication. Its second phase leaves them out, also when it
@@ -12,28 +14,54 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class PublicationProgress {
 
-    private final Set<String> queues = ConcurrentHashMap.newKeySet();
-    private volatile boolean allNames;
-    private volatile boolean published;
+    // The steps beside the queues, whose names have no such character.
+    private static final String PUBLISHED = "\0published";
+    private static final String SOME_NAME = "\0name";
+    private static final String ALL_NAMES = "\0names";
+
+    private final Predicate<String> earlier;
+    private final Set<String> steps = ConcurrentHashMap.newKeySet();
+
+    /** Creates the progress of a first attempt. */
+    public PublicationProgress() {
+        this(step -> false);
+    }
+
+    /** Creates the progress after earlier attempts, with a test for their {@link #newSteps}. */
+    public PublicationProgress(Predicate<String> earlier) {
+        this.earlier = earlier;
+    }
+
+    /** Returns the steps that no earlier attempt has made. */
+    public List<String> newSteps() {
+        return steps.stream().filter(earlier.negate()).toList();
+    }
+
+    private boolean has(String step) {
+        return steps.contains(step) || earlier.test(step);
+    }
 
     /** Notes that a queue has the message, or wants none. */
     public void reached(String queue) {
-        queues.add(queue);
+        steps.add(queue);
+        if (isName(queue)) {
+            steps.add(SOME_NAME);
+        }
     }
 
     /** Notes that an earlier first phase has written to the names, of which no list is left. */
     public void reachedNames() {
-        allNames = true;
+        steps.add(ALL_NAMES);
     }
 
     /** Returns whether a name or a link queue still needs its copy. */
     public boolean lacks(String queue) {
-        return !queues.contains(queue) && !(allNames && isName(queue));
+        return !has(queue) && !(isName(queue) && has(ALL_NAMES));
     }
 
     /** Returns whether any name has its copy. */
     public boolean hasNames() {
-        return allNames || queues.stream().anyMatch(PublicationProgress::isName);
+        return has(ALL_NAMES) || has(SOME_NAME);
     }
 
     /**
@@ -48,15 +76,14 @@ public final class PublicationProgress {
 
     /** Notes whether the live subscribers have had the message. */
     public void published(boolean done) {
-        published = done;
-    }
-
-    /** Returns whether no receiver is known to have the message. */
-    public boolean isUntouched() {
-        return !published && !allNames && queues.isEmpty();
+        if (done) {
+            steps.add(PUBLISHED);
+        } else {
+            steps.remove(PUBLISHED);
+        }
     }
 
     public boolean isPublished() {
-        return published;
+        return has(PUBLISHED);
     }
 }
