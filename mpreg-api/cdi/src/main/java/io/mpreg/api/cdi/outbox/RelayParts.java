@@ -5,7 +5,7 @@ import io.mpreg.api.edition.Edition;
 import java.util.function.LongSupplier;
 
 /**
- * What a relay uses for the rows of all writers.
+ * The parts that a relay uses for the rows of all writers.
  *
  * @param millis a monotonic clock
  */
