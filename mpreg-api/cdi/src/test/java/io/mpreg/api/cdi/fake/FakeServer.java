@@ -214,6 +214,23 @@ public final class FakeServer implements AutoCloseable {
     public void close() {
         System.clearProperty(Context.INITIAL_CONTEXT_FACTORY);
         NAMES.clear();
+        // Derby sleeps for half a second before it drops a database.
+        new Thread(this::dropFromMemory, "drop " + url).start();
+    }
+
+    private void dropFromMemory() {
+        try {
+            if (url.startsWith("jdbc:derby:")) {
+                DriverManager.getConnection(url.replace(";create=", ";drop=")).close();
+            } else if (url.startsWith("jdbc:h2:")) {
+                try (Connection connection = connect();
+                        Statement statement = connection.createStatement()) {
+                    statement.execute("SHUTDOWN");
+                }
+            }
+        } catch (SQLException dropped) {
+            // Derby reports its success as an exception.
+        }
     }
 
     private static final class Transaction {
