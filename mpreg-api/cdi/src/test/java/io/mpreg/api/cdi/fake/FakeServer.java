@@ -24,9 +24,11 @@ import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.naming.Context;
 import javax.naming.NameNotFoundException;
@@ -44,6 +46,8 @@ public final class FakeServer implements AutoCloseable {
 
     @SuppressWarnings("ThreadLocalUsage") // each server has its own transactions
     private final ThreadLocal<Transaction> current = new ThreadLocal<>();
+
+    private final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
 
     public final String url;
     public final UserTransaction transaction = Partial.of(UserTransaction.class, this);
@@ -72,6 +76,35 @@ public final class FakeServer implements AutoCloseable {
         NAMES.put("java:comp/TransactionSynchronizationRegistry", registry);
         NAMES.put(DATA_SOURCE, Partial.of(DataSource.class, this));
         System.setProperty(Context.INITIAL_CONTEXT_FACTORY, Naming.class.getName());
+    }
+
+    /** Keeps closed connections for the next use, because a server takes long to open one. */
+    public void reuseConnections() {
+        pool =
+                () -> {
+                    Connection known = idle.poll();
+                    Connection physical = known == null ? connect() : known;
+                    return closedBy(physical, () -> idle.add(physical));
+                };
+    }
+
+    private Connection closedBy(Connection physical, Runnable close) {
+        return (Connection)
+                Proxy.newProxyInstance(
+                        getClass().getClassLoader(),
+                        new Class<?>[] {Connection.class},
+                        (proxy, method, arguments) -> {
+                            if (method.getName().equals("close")) {
+                                physical.setAutoCommit(true);
+                                close.run();
+                                return null;
+                            }
+                            try {
+                                return method.invoke(physical, arguments);
+                            } catch (InvocationTargetException e) {
+                                throw e.getCause();
+                            }
+                        });
     }
 
     public Connection connect() throws SQLException {
@@ -215,11 +248,14 @@ public final class FakeServer implements AutoCloseable {
         System.clearProperty(Context.INITIAL_CONTEXT_FACTORY);
         NAMES.clear();
         // Derby sleeps for half a second before it drops a database.
-        new Thread(this::dropFromMemory, "drop " + url).start();
+        new Thread(this::release, "release " + url).start();
     }
 
-    private void dropFromMemory() {
+    private void release() {
         try {
+            for (Connection connection : idle) {
+                connection.close();
+            }
             if (url.startsWith("jdbc:derby:")) {
                 DriverManager.getConnection(url.replace(";create=", ";drop=")).close();
             } else if (url.startsWith("jdbc:h2:")) {

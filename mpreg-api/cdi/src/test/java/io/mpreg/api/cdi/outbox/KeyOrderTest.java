@@ -32,6 +32,7 @@ class KeyOrderTest extends OutboxFixture {
 
     KeyOrderTest(String product) {
         super(product);
+        server.reuseConnections();
     }
 
     private void send(OutboxTable writer, String queue, String key, int value) {

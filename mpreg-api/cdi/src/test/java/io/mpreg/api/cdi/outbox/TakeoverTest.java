@@ -40,6 +40,7 @@ class TakeoverTest extends OutboxFixture {
 
     TakeoverTest(String product) {
         super(product);
+        server.reuseConnections();
     }
 
     /** Returns the memory of the only relay of a writer. */
