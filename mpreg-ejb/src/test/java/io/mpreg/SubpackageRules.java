@@ -38,7 +38,7 @@ class SubpackageRules {
                     Map.entry(
                             "queue",
                             "repair backup cluster cluster.move cluster.consume cluster.send"
-                                    + " cluster.directory host replica definition live stream state"
+                                    + " cluster.directory v050 host replica definition live stream state"
                                     + " capacity store spi.client spi"),
                     Map.entry("registry", "member voter local state spi"),
                     Map.entry(
