@@ -58,6 +58,8 @@ class ReleasedDefaultsTest {
         if (release.equals("0.4.0")) {
             released.putAll(RESTATED);
         }
+        // Without the key, the rows that no other node would recognise still wait that minute.
+        released.put("mpreg.client.outbox-takeover", "");
 
         Map<String, String> current =
                 defaults(String.join("\n", new KeyTables().regions().values()));

@@ -37,10 +37,9 @@ public record TransactionSettings(
     public static final String OUTBOX = "mpreg.client.outbox";
 
     /**
-     * The time for which outbox rows wait for a server that is down or cut off, before another
-     * relays them. If you set it, all rows wait that long. Otherwise only those do that no other
-     * node would recognise, and the others follow within seconds. See {@code
-     * docs/how-to/transactions.md#takeover}.
+     * The time for which all outbox rows wait for a server that is down or cut off, before another
+     * relays them. Without it, they follow within seconds, or after a minute if no other node would
+     * recognise them. See {@code docs/how-to/transactions.md#takeover}.
      */
     static final String TAKEOVER = "mpreg.client.outbox-takeover";
 
@@ -50,13 +49,15 @@ public record TransactionSettings(
      */
     static final String RETENTION = "mpreg.client.inbox-retention";
 
-    private static final Duration DEFAULT_TAKEOVER = Duration.ofMinutes(1);
+    /** The wait of the rows that no other node would recognise, if {@link #TAKEOVER} is not set. */
+    private static final Duration LATE_TAKEOVER = Duration.ofMinutes(1);
+
     private static final Duration DEFAULT_RETENTION = Duration.ofDays(7);
 
     /** The settings of an application that sets no key. */
     public static final TransactionSettings DEFAULTS =
             new TransactionSettings(
-                    Optional.empty(), Optional.empty(), DEFAULT_TAKEOVER, false, DEFAULT_RETENTION);
+                    Optional.empty(), Optional.empty(), LATE_TAKEOVER, false, DEFAULT_RETENTION);
 
     static final List<String> KEYS = List.of(MODE, OUTBOX, TAKEOVER, RETENTION);
 }
