@@ -52,7 +52,10 @@ class SignatureTest {
                 .isEmpty();
     }
 
-    /** A new constant stops an exhaustive switch from compiling. Only the editions have to grow. */
+    /**
+     * A new constant stops an exhaustive switch from compiling. Only the editions and their options
+     * have to grow.
+     */
     @Test
     void noReleasedEnumHasANewConstant() {
         assertThat(
@@ -61,8 +64,8 @@ class SignatureTest {
                                 .filter(line -> released.contains(line.split(" ")[0] + " is enum"))
                                 .filter(
                                         line ->
-                                                !line.startsWith(
-                                                        "io.mpreg.api.codec.Compatibility "))
+                                                !line.matches(
+                                                        "\\S+\\.(Compatibility|EditionOption) .*"))
                                 .filter(line -> !released.contains(line)))
                 .isEmpty();
     }
