@@ -77,6 +77,7 @@ class EveryFieldIsReadTest {
                     Map.entry("command", "'one'"),
                     Map.entry("reason", "'none'"),
                     Map.entry("durable", "'none'"),
+                    Map.entry("stamp", "'1 2 0 0 0'"),
                     Map.entry("mark", "1"),
                     Map.entry("ageMs", "0"),
                     Map.entry("ms", "1"),

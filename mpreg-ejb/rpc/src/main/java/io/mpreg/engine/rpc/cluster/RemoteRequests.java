@@ -140,7 +140,7 @@ public final class RemoteRequests {
         return found.thenCompose(
                 answer ->
                         answer.fields().isEmpty()
-                                ? requireAllHeard(query.id(), unheard).thenApply(none -> answer)
+                                ? requireAllHeard(query, unheard).thenApply(none -> answer)
                                 : CompletableFuture.completedFuture(answer));
     }
 
@@ -160,14 +160,24 @@ public final class RemoteRequests {
                                 : CompletableFuture.completedFuture(answer));
     }
 
-    private CompletableFuture<Void> requireAllHeard(String requestId, Set<String> unheard) {
+    private CompletableFuture<Void> requireAllHeard(RequestQuery query, Set<String> unheard) {
+        String requestId = query.id();
         return RequestIdentity.nodeOf(requestId)
                 .map(
                         named ->
                                 CompletableFuture.completedFuture(
                                         mayHaveGenerated(requestId, named, unheard)))
-                .orElseGet(() -> absent.among(unheard, requestId))
+                .orElseGet(() -> mayHaveChosen(query, unheard))
                 .thenAccept(nodes -> requireNone(requestId, nodes));
+    }
+
+    /* No other node knows the id of a plain call, which a silent member may still be running. */
+    private CompletableFuture<List<String>> mayHaveChosen(RequestQuery query, Set<String> unheard) {
+        List<String> silent = new ArrayList<>(unheard);
+        silent.removeAll(cluster.standing().away());
+        return query.kind() == Kind.CANCEL && !silent.isEmpty()
+                ? CompletableFuture.completedFuture(silent)
+                : absent.among(unheard, query.id());
     }
 
     /* The members know only the chosen ids of a node for sure. */
