@@ -184,6 +184,49 @@ class RelayedRowsTest {
         assertThat(relay("b", next)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, false", "1, true", "3, false", "3, true"})
+    void aMessageThatItsOwnerRefusesForGoodIsADeadLetterWithAndWithoutAStamp(
+            int replicas, boolean stamped) {
+        create(replicas, true);
+        String node = lab.owner("a", "q").equals("b") ? "c" : "b";
+        DeferredOperation bad =
+                deferred.send("q", QueueMessage.of(1).guarantee(Guarantee.BROADCAST));
+
+        Map<Ulid, MpregException> refused = Map.of();
+        for (int tries = 0; tries == 0 || (tries < 3 && !refused.isEmpty()); tries++) {
+            refused =
+                    stamped
+                            ? relay(node, bad)
+                            : lab.blocking(
+                                    () -> lab.client(node).transactions().deliver(List.of(bad)));
+            lab.pass(2_000);
+        }
+
+        assertThat(refused).isEmpty();
+        assertThat(lab.at("c").deadLetters("unroutable", 9))
+                .singleElement()
+                .asString()
+                .contains("takes no BROADCAST");
+    }
+
+    @Test
+    void anAbsentOwnerOfTheDeadLettersStopsNoTopic() {
+        restartWith("mpreg.queue.no-match", "DEAD_LETTER");
+        lab.create("a", "unroutable");
+        lab.lose("a");
+        DeferredOperation row =
+                deferred.sendVia(
+                        "t", QueueMessage.of(1).orderingKey("key"), SendStrategy.FANOUT_ALL);
+
+        assertThat(relay("b", row)).isEmpty();
+        assertThat(relay("c", row)).isEmpty();
+
+        lab.rejoin("a");
+        lab.pass(3_000);
+        assertThat(lab.at("c").info("unroutable").orElseThrow().stats().deadLettered()).isOne();
+    }
+
     @Test
     void aHalfDeliveredPublicationReachesEachReceiverOnce() {
         lab.create("a", "wide", "t");

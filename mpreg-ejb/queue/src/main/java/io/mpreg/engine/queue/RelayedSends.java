@@ -32,9 +32,10 @@ import org.jspecify.annotations.Nullable;
  * The messages of one delivery from an outbox, on their way straight to their queues. A message
  * that its queue does not confirm stays in the outbox.
  *
- * <p>There are two exceptions, both for a copy that a topic has led to a queue on one other node.
- * If that node is away, or the queue is temporary and does not take the copy, the copy is parked
- * here. Otherwise one absent node would stop the topic for all its other receivers.
+ * <p>Two kinds of message are parked here instead. One is a dead letter or a topic's copy for a
+ * queue on one other node, if that node is away, or the queue is temporary and does not take it.
+ * Otherwise one absent node would stop the topic for all its other receivers. The other is a
+ * message that its queue has refused for good, which the forwarder makes a dead letter.
  *
  * <p><b>Threads.</b> Used by one thread, which blocks.
  */
@@ -180,6 +181,7 @@ public final class RelayedSends {
     /* One answer holds for the whole delivery, so that no copy passes a parked one. */
     private boolean mustPark(Reservation message) {
         return (message.isAdditional()
+                        || message.name().equals(DeferredSends.NO_QUEUE)
                         || (message.isCopy() && message.message().orderingKey().isEmpty()))
                 && parks.computeIfAbsent(queueOf(message), this::parksCopies);
     }
@@ -276,7 +278,12 @@ public final class RelayedSends {
                 copy.parked = placement.isShared(queue);
                 continue;
             }
-            copy.row.refuse(refusal);
+            copy.parked =
+                    placement.isShared(queue)
+                            && outcome.refusal().filter(copy.send::isDivertedBy).isPresent();
+            if (!copy.parked) {
+                copy.row.refuse(refusal);
+            }
             copy.row.declined |=
                     outcome.refusal()
                             .filter(own -> own.code() == ErrorCode.LIMIT_REACHED)

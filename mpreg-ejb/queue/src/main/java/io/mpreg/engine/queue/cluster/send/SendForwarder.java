@@ -148,16 +148,20 @@ final class SendForwarder {
         }
         MpregException refusal = outcomes.get(0).refusal();
         QueueSend oldest = batch.get(0).send();
-        if (refusal == null
-                || !oldest.deadReason().isEmpty()
-                || !RefusalKind.isFinal(
-                        refusal, ErrorCode.FORBIDDEN, ErrorCode.CONFLICT, ErrorCode.PROTOCOL)) {
+        if (refusal == null || !diverts(oldest, refusal)) {
             return CompletableFuture.completedFuture(new Round(0, Optional.ofNullable(refusal)));
         }
         String reason =
                 "queue '" + batch.get(0).queue() + "' has refused it: " + refusal.getMessage();
         return route.divert(QueueSend.dead(oldest.id(), oldest.content(), reason))
                 .thenComposeAsync(stored -> remove(1, route), executor);
+    }
+
+    /** Returns whether a refusal makes a forwarded message a dead letter. */
+    static boolean diverts(QueueSend send, MpregException refusal) {
+        return send.deadReason().isEmpty()
+                && RefusalKind.isFinal(
+                        refusal, ErrorCode.FORBIDDEN, ErrorCode.CONFLICT, ErrorCode.PROTOCOL);
     }
 
     /** Removes the oldest messages. */

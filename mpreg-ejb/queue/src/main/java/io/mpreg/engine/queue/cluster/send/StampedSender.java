@@ -29,6 +29,11 @@ public final class StampedSender {
      * @param forced true if even a full queue takes it
      */
     public record Send(QueueSend send, DedupeKey.Stamped key, boolean forced) {
+        /** Returns whether it would become a dead letter if it met a refusal while parked. */
+        public boolean isDivertedBy(MpregException refusal) {
+            return SendForwarder.diverts(send, refusal);
+        }
+
         private SendBatch.Item item(DedupeKey.Stamped stamp) {
             return new SendBatch.Item(send, false, Optional.empty(), forced, Optional.of(stamp));
         }
