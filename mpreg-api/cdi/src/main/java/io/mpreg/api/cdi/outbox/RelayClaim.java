@@ -4,11 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mpreg.wire.Sha256;
 import io.mpreg.wire.transaction.DeliveryStamp;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -27,9 +24,6 @@ import java.util.Optional;
  * <p><b>Threads.</b> Not thread-safe.
  */
 final class RelayClaim {
-    /** No queue's name begins with this sign. */
-    static final String RECEIVER = "#relay";
-
     /** The longest time between the renewals of a relay that has rows. */
     static final long RENEWAL_MS = 1000;
 
@@ -63,7 +57,7 @@ final class RelayClaim {
     private final Database database;
     private final InstantSource clock;
     private final WriterRows rows;
-    private final String id;
+    private final ClaimRow row;
     private final long source;
 
     /** The value that this relay has written last. */
@@ -94,7 +88,7 @@ final class RelayClaim {
         this.clock = clock;
         this.rows = rows;
         String digest = Sha256.hex((application + " " + rows.writer()).getBytes(UTF_8));
-        this.id = digest.substring(0, ID_LENGTH);
+        this.row = new ClaimRow(database, digest.substring(0, ID_LENGTH));
         this.source = Long.parseUnsignedLong(digest.substring(0, 16), 16);
     }
 
@@ -104,15 +98,7 @@ final class RelayClaim {
 
     /** Reads the claim, and returns the milliseconds for which it is known not to have changed. */
     long look(long now) {
-        List<Long> found =
-                database.single(
-                        connection ->
-                                sql(
-                                                "SELECT EXPIRES FROM MPREG_INBOX WHERE ID = ? AND RECEIVER = ?",
-                                                id,
-                                                RECEIVER)
-                                        .list(connection, 1, row -> row.getLong(1)));
-        long value = found.isEmpty() ? ABSENT : found.get(0);
+        long value = row.read().orElse(ABSENT);
         if (value != seen) {
             seen = value;
             seenSince = now;
@@ -179,12 +165,7 @@ final class RelayClaim {
         long highest =
                 Math.max(Math.max(before, written), Math.max(least, clock.millis() + LIFE_MS));
         long value = (((highest >> STATE_BITS) + 1) << STATE_BITS) | state.bits;
-        boolean done =
-                database.single(
-                        connection ->
-                                before == ABSENT
-                                        ? insert(connection, value)
-                                        : update(connection, before, value, forced));
+        boolean done = before == ABSENT ? row.insert(value) : row.change(before, value, forced);
         if (done) {
             written = value;
             writtenAt = now;
@@ -194,43 +175,9 @@ final class RelayClaim {
         return done;
     }
 
-    private boolean insert(Connection connection, long value) throws SQLException {
-        try {
-            return sql(
-                                    "INSERT INTO MPREG_INBOX (ID, RECEIVER, EXPIRES) VALUES (?, ?, ?)",
-                                    id,
-                                    RECEIVER,
-                                    value)
-                            .update(connection)
-                    > 0;
-        } catch (SQLException e) {
-            if (SqlErrors.isDuplicateKey(e, database.dialect())) {
-                return false;
-            }
-            throw e;
-        }
-    }
-
-    private boolean update(Connection connection, long before, long value, boolean forced)
-            throws SQLException {
-        return sql("UPDATE MPREG_INBOX SET EXPIRES = ? WHERE ", value)
-                        .add(forced ? "" : database.dialect().unforced())
-                        .add("ID = ? AND RECEIVER = ? AND EXPIRES = ?", id, RECEIVER, before)
-                        .update(connection)
-                > 0;
-    }
-
-    private Sql sql(String text, Object... values) {
-        return new Sql(database.dialect(), text, values);
-    }
-
     /** Adds the condition that this relay still holds the claim to a query for rows. */
     void isUnchanged(Sql query) {
-        query.add(
-                " AND EXISTS (SELECT 1 FROM MPREG_INBOX c WHERE c.ID = ? AND c.RECEIVER = ? AND c.EXPIRES = ?)",
-                id,
-                RECEIVER,
-                written);
+        row.has(written, query);
     }
 
     /** Makes the relay look at the claim before its next delivery. */

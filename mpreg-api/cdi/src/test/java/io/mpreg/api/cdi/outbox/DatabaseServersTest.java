@@ -123,19 +123,46 @@ class DatabaseServersTest {
                     .hasMessageContaining("CREATE TABLE MPREG_OUTBOX");
         }
 
-        @Test
-        void aUserWhoHasOnlyTheOlderTablesCanStillSend() throws Exception {
-            write(table, "q", 1);
-            connectAsNewUser("upgrader");
+        private void connectWithRights(String name, String onInbox) throws Exception {
+            connectAsNewUser(name);
             try (Connection owner = server.connect();
                     Statement statement = owner.createStatement()) {
-                String user = product.equals("mariadb") ? "upgrader@127.0.0.1" : "upgrader";
+                String user = product.equals("mariadb") ? name + "@127.0.0.1" : name;
                 if (product.equals("postgresql")) {
                     statement.execute("GRANT USAGE ON SCHEMA " + owner.getSchema() + " TO " + user);
                 }
                 statement.execute("GRANT ALL ON MPREG_OUTBOX TO " + user);
-                statement.execute("GRANT ALL ON MPREG_INBOX TO " + user);
+                statement.execute("GRANT " + onInbox + " ON MPREG_INBOX TO " + user);
             }
+        }
+
+        @Test
+        void aUserWhoMayNotUpdateTheInboxRelaysAndTakesOver() throws Exception {
+            OutboxTable there = table("shop", "there");
+            write(there, "q", 1);
+            connectWithRights("modest", "SELECT, INSERT, DELETE");
+            OutboxRelay dying = relay(there);
+            run(2, dying);
+            write(there, "q", 2);
+            assertThatThrownBy(
+                            () ->
+                                    drain(
+                                            dying,
+                                            (sender, batch) -> {
+                                                throw new IllegalStateException("killed");
+                                            }))
+                    .hasMessage("killed");
+
+            run(3, relay);
+            assertThat(node.delivered).containsExactly("q 1");
+            run(4, relay);
+            assertThat(node.delivered).containsExactly("q 1", "q 2");
+        }
+
+        @Test
+        void aUserWhoHasOnlyTheOlderTablesCanStillSend() throws Exception {
+            write(table, "q", 1);
+            connectWithRights("upgrader", "ALL");
             StepRows rows =
                     new StepRows(database, new StepTable("shop", clock, Duration.ofDays(7)));
 
