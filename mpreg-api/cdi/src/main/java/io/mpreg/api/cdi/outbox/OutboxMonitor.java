@@ -226,7 +226,7 @@ final class OutboxMonitor implements MonitorLoop.Source {
 
     private List<Origin> origins(Connection connection) throws SQLException {
         Map<String, Origin> all = new LinkedHashMap<>();
-        all.put(table.owner().writer(), new Origin(table.owner().writer(), 0, 0, 0));
+        all.put(table.owner().origin(), new Origin(table.owner().origin(), 0, 0, 0));
         count(connection, false, all);
         count(connection, true, all);
         return List.copyOf(all.values());
@@ -236,13 +236,13 @@ final class OutboxMonitor implements MonitorLoop.Source {
             throws SQLException {
         List<Object> values = new ArrayList<>();
         String writer = database.dialect().part("ORIGIN", 1, RowOrigin.WRITER_LENGTH);
-        String sql = "SELECT " + writer + ", COUNT(*), MIN(ID)" + own(refused, values);
+        String sql = "SELECT MIN(ORIGIN), COUNT(*), MIN(ID)" + own(refused, values);
         try (PreparedStatement query =
                 connection.prepareStatement(sql + " GROUP BY " + writer + " ORDER BY 1")) {
             OutboxTable.bind(query, values);
             try (ResultSet result = query.executeQuery()) {
                 while (result.next()) {
-                    String origin = result.getString(1).strip();
+                    String origin = RowOrigin.unpack(result.getString(1));
                     if (!into.containsKey(origin) && into.size() >= OutboxState.MAX_ITEMS - 1) {
                         origin = FURTHER_ORIGINS;
                     }

@@ -75,7 +75,7 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
         return new Head(
                 0,
                 operation.id().toString(),
-                owner.writer() + RowOrigin.key(operation, destination),
+                RowOrigin.pack(owner.origin()) + RowOrigin.key(operation, destination),
                 destination,
                 clock.millis(),
                 body.length);

@@ -28,7 +28,7 @@ record RowOwner(String application, String origin) {
                 UUID.nameUUIDFromBytes(way.getBytes(StandardCharsets.UTF_8)).toString());
     }
 
-    /** Returns the start of the origin, which is all that its rows have of it. */
+    /** Returns the start of the origin, which its rows of all releases have. */
     String writer() {
         return RowOrigin.writer(origin);
     }

@@ -64,7 +64,7 @@ record WriterRows(Database database, Supplier<List<String>> application, String 
     List<Line> linesBefore(Connection connection, long sequence, Set<String> keys, int limit)
             throws SQLException {
         Dialect dialect = database.dialect();
-        int colon = RowOrigin.WRITER_LENGTH + 1;
+        int colon = RowOrigin.OWNER_LENGTH + 1;
         return related(new Sql(dialect, "SELECT MIN(SEQ), ORIGIN, DESTINATION FROM MPREG_OUTBOX"))
                 .add(" AND SEQ < ? AND (", sequence)
                 .add(dialect.part("ORIGIN", colon, 1) + " <> ':' OR ")
@@ -79,7 +79,7 @@ record WriterRows(Database database, Supplier<List<String>> application, String 
     /** Returns one batch of the old rows of related writers, for some destinations. */
     List<Head> oldBefore(Connection connection, long sequence, Collection<String> destinations)
             throws SQLException {
-        String colon = database.dialect().part("ORIGIN", RowOrigin.WRITER_LENGTH + 1, 1);
+        String colon = database.dialect().part("ORIGIN", RowOrigin.OWNER_LENGTH + 1, 1);
         Sql query =
                 related(selectHeads())
                         .add(" AND SEQ < ? AND " + colon + " <> ':'", sequence)

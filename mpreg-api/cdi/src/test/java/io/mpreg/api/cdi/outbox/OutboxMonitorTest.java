@@ -47,8 +47,8 @@ class OutboxMonitorTest extends OutboxFixture {
         OutboxState first = read();
         assertThat(first.origins())
                 .containsExactly(
-                        new Origin(table.owner().writer(), 0, 210, 0),
-                        new Origin(owner("shop", "there").writer(), 1, 0, 9_000));
+                        new Origin(table.owner().origin(), 0, 210, 0),
+                        new Origin(owner("shop", "there").origin(), 1, 0, 9_000));
         assertThat(first.refusals()).hasSize(OutboxState.MAX_ITEMS);
 
         monitor.retry(new Retry("one", List.of(first.refusals().get(1).id())));
