@@ -217,7 +217,7 @@ class CancelledOrderTest {
 
     @Test
     void aWorkflowIsKnownDirectlyAfterTheCommitOfItsStart() {
-        start("0.5", OUTBOX);
+        start("0.6", OUTBOX);
         for (int n = 0; n < 20; n++) {
             String id = "o" + n;
             shop.commit(joined -> joined.submit(order(id, Duration.ofDays(1))));
@@ -228,8 +228,25 @@ class CancelledOrderTest {
     }
 
     @Test
-    void aStartThatStaysInTheOutboxIsNotCalledUnknown() {
+    void upToEdition05AStartInTheOutboxIsUnknown() {
         startBehindAFullNode("0.5", "o");
+        assertThat(rpc.status("o")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.4", "0.6"})
+    void aClientWithoutTheOutboxDoesNotOvertakeAStartInIt(String edition) {
+        startBehindAFullNode(edition, "o");
+        RpcClient other = NodeRegistry.current().orElseThrow().client("desk", Codecs.plain()).rpc();
+        assertThat(other.cancel("never")).isFalse();
+        assertThatThrownBy(() -> other.cancel("o"))
+                .isInstanceOf(MpregUnavailableException.class)
+                .hasMessageContaining("may be in the outbox");
+    }
+
+    @Test
+    void aStartThatStaysInTheOutboxIsNotCalledUnknown() {
+        startBehindAFullNode("0.6", "o");
 
         assertThatThrownBy(() -> rpc.skip("o", "ship"))
                 .isInstanceOf(MpregUnavailableException.class)

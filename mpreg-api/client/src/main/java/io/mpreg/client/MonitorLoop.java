@@ -139,6 +139,15 @@ public final class MonitorLoop {
             return;
         }
         tickAfter(INTERVAL);
+        readNow();
+    }
+
+    /**
+     * Begins a reading, unless one is under way.
+     *
+     * @since 0.6
+     */
+    public void readNow() {
         long now = threads.millis();
         if (reading.compareAndSet(false, true)) {
             readingSince = now;
@@ -168,7 +177,10 @@ public final class MonitorLoop {
             context.execute(
                     () -> {
                         report(Optional.of(outcome()));
-                        source.reported(false);
+                        // A stop that has found nothing to withdraw sends no last report.
+                        if (!stopped) {
+                            source.reported(false);
+                        }
                     });
         } catch (RuntimeException e) {
             LOG.log(Level.DEBUG, "the application's context is not available", e);

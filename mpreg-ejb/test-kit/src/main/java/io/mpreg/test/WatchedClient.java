@@ -12,6 +12,7 @@ import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.workflow.WorkflowClient;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.OutboxBacklog;
+import io.mpreg.wire.rpc.ArrivedRequests;
 import io.mpreg.wire.transaction.RelayClient;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -37,6 +38,7 @@ record WatchedClient(Object target, HandlerWatch watch) implements InvocationHan
                 Stream.<Class<?>>of(
                                 type,
                                 ApplicationDeclarer.class,
+                                ArrivedRequests.class,
                                 EarlyDeclarer.class,
                                 FlowHost.class,
                                 MonitorReport.Receiver.class,

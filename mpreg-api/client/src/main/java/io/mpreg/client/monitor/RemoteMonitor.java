@@ -15,18 +15,24 @@ import io.mpreg.api.monitor.RecentRequest;
 import io.mpreg.api.monitor.SystemPair;
 import io.mpreg.api.monitor.TimelineKey;
 import io.mpreg.client.connection.Connection;
+import io.mpreg.client.request.Request;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.monitor.MonitorForms;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.OutboxBacklog;
 import io.mpreg.wire.monitor.OutboxSearch;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
 /** The monitor over a connection. */
 public record RemoteMonitor(Connection connection)
         implements MonitorClient, MonitorReport.Receiver, OutboxBacklog.Receiver {
+
+    /** Longer than the interval of reports, each of which renews the poll. */
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(30);
 
     @Override
     public Optional<MonitorReport.Retry> report(MonitorReport report) {
@@ -34,8 +40,16 @@ public record RemoteMonitor(Connection connection)
     }
 
     @Override
-    public Optional<OutboxSearch> backlog(OutboxBacklog backlog) {
-        return connection.call(MonitorForms.OUTBOX_BACKLOG, backlog);
+    public void backlog(OutboxBacklog backlog) {
+        connection.call(MonitorForms.OUTBOX_BACKLOG, backlog);
+    }
+
+    @Override
+    public CompletionStage<Optional<OutboxSearch>> nextSearch(OutboxSearch.Poll poll) {
+        return connection.ask(
+                Request.of(MonitorForms.OUTBOX_POLL, poll),
+                POLL_TIMEOUT,
+                MonitorForms.OUTBOX_POLL.reply()::read);
     }
 
     @Override

@@ -34,6 +34,7 @@ import io.mpreg.wire.Millis;
 import io.mpreg.wire.bin.CallCodec;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.form.Nothing;
+import io.mpreg.wire.rpc.ArrivedRequests;
 import io.mpreg.wire.rpc.CallWriter;
 import io.mpreg.wire.rpc.EncodedDecision;
 import io.mpreg.wire.rpc.ResultForm;
@@ -49,7 +50,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** RPC over a connection. */
-public final class RemoteRpc implements RpcClient, FlowHost {
+public final class RemoteRpc implements RpcClient, FlowHost, ArrivedRequests {
 
     private static final String CALL = "rpc.call";
     private static final Duration DEFAULT = Duration.ofSeconds(30);
@@ -239,6 +240,11 @@ public final class RemoteRpc implements RpcClient, FlowHost {
     @Override
     public boolean cancel(String requestId) {
         return connection.call(RpcForms.CANCEL, requestId);
+    }
+
+    @Override
+    public boolean cancelArrived(String requestId) {
+        return connection.call(RpcForms.CANCELLATION, new RpcForms.Cancellation(requestId, true));
     }
 
     @Override

@@ -102,6 +102,13 @@ public enum EditionOption {
     CANCEL_JOINS(false, false, false, false, true),
 
     /**
+     * {@code status}, {@code report}, {@code retry}, {@code skip} and {@code decide} wait up to two
+     * seconds for a workflow whose start is in the application's outbox, and then fail. If false,
+     * it is unknown until it has arrived.
+     */
+    STATUS_AWAITS_OUTBOX(false, false, false, false, true),
+
+    /**
      * A workflow's result stays for its whole time, by default a week unless it has succeeded, and
      * a kind without room for more is refused. If false, only the id and the state stay beyond
      * {@code mpreg.rpc.durable-results}, and a kind without room loses its oldest ids.

@@ -145,10 +145,13 @@ public final class MonitorForms {
                     Form.of(MonitorReport.class),
                     Form.of(MonitorReport.Retry.class).optional().in("retry"));
 
-    public static final Operation<OutboxBacklog, Optional<OutboxSearch>> OUTBOX_BACKLOG =
+    public static final Operation<OutboxBacklog, Nothing> OUTBOX_BACKLOG =
+            Operation.of("monitor.outbox", Form.of(OutboxBacklog.class), Nothing.FORM);
+
+    public static final Operation<OutboxSearch.Poll, Optional<OutboxSearch>> OUTBOX_POLL =
             Operation.of(
-                    "monitor.outbox",
-                    Form.of(OutboxBacklog.class),
+                    "monitor.outbox.poll",
+                    Form.of(OutboxSearch.Poll.class),
                     Form.of(OutboxSearch.class).optional().in("search"));
 
     public static final Operation<Requests, List<RecentRequest>> REQUESTS =

@@ -3,6 +3,7 @@ package io.mpreg.wire.monitor;
 import io.mpreg.api.MpregRequestException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
 /**
  * The committed calls and publications in an application's outbox. A workflow may be waiting for
@@ -11,14 +12,10 @@ import java.util.Optional;
  * @param ageMs the time since the reading of the table began
  * @param rows the oldest row of each destination, oldest first. A full list may lack younger ones
  * @param last whether this instance of the application is stopping
- * @param found the result of the search that the node's last reply asked for
+ * @param searches whether this instance polls for an {@link OutboxSearch}, as from 0.6.0
  */
 public record OutboxBacklog(
-        String application,
-        long ageMs,
-        List<Row> rows,
-        boolean last,
-        Optional<OutboxSearch.Result> found) {
+        String application, long ageMs, List<Row> rows, boolean last, boolean searches) {
 
     public static final int MAX_ROWS = 100;
 
@@ -30,8 +27,13 @@ public record OutboxBacklog(
 
     /** A node, as an outbox sees it. The monitor clients implement it. */
     public interface Receiver {
-        /** Takes a backlog, and returns the next search for that outbox. */
-        Optional<OutboxSearch> backlog(OutboxBacklog backlog);
+        void backlog(OutboxBacklog backlog);
+
+        /**
+         * Yields the next search for an outbox that has reported, when there is one. It yields
+         * empty when that outbox polls again or stops.
+         */
+        CompletionStage<Optional<OutboxSearch>> nextSearch(OutboxSearch.Poll poll);
     }
 
     /**
@@ -54,16 +56,13 @@ public record OutboxBacklog(
     }
 
     public OutboxBacklog(String application, long ageMs, List<Row> rows, boolean last) {
-        this(application, ageMs, rows, last, Optional.empty());
+        this(application, ageMs, rows, last, false);
     }
 
-    public OutboxBacklog with(OutboxSearch.Result result) {
-        return new OutboxBacklog(application, ageMs, rows, last, Optional.of(result));
-    }
-
-    /** Returns this backlog as it is some time later, without a result. */
+    /** Returns this backlog as it is some time later. */
     public OutboxBacklog olderBy(long millis) {
-        return new OutboxBacklog(application, Math.min(MAX_AGE_MS, ageMs + millis), rows, last);
+        return new OutboxBacklog(
+                application, Math.min(MAX_AGE_MS, ageMs + millis), rows, last, searches);
     }
 
     private static void check(String field, String name, long ageMs) {

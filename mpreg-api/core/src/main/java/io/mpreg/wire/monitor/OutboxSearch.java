@@ -3,10 +3,12 @@ package io.mpreg.wire.monitor;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.wire.name.SegmentMatcher;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * A node's question to an outbox: which of some overdue waits could one of its rows end? A node
- * asks only if the list of an {@link OutboxBacklog} is too short to tell.
+ * A node's question to an outbox: which of some waits could one of its rows end? A node asks about
+ * overdue waits if the list of an {@link OutboxBacklog} is too short to tell, and about the start
+ * of an unknown workflow that is to be cancelled.
  */
 public record OutboxSearch(String id, List<Wait> waits) {
 
@@ -18,10 +20,13 @@ public record OutboxSearch(String id, List<Wait> waits) {
     /** The beginning of the destination of a publication. */
     public static final String PUBLISH = "PUBLISH ";
 
+    private static final String START = "START ";
+
     /**
-     * A wait whose time is over.
+     * A wait whose time is over, or that of a cancellation.
      *
-     * @param awaited {@code CALL WORKFLOW} for a signal, {@code PUBLISH PATTERN} for an event
+     * @param awaited {@code CALL WORKFLOW} for a signal, {@code PUBLISH PATTERN} for an event,
+     *     {@code START WORKFLOW} for a start of any age
      * @param ageMs the least age of a row that was sent in time. A question that is delayed
      *     therefore finds more rows, never fewer
      */
@@ -37,7 +42,25 @@ public record OutboxSearch(String id, List<Wait> waits) {
         public static Wait forEvent(String pattern, long ageMs) {
             return new Wait(PUBLISH + pattern, ageMs);
         }
+
+        public static Wait forStart(String workflow) {
+            return new Wait(START + workflow, 0);
+        }
+
+        /** Returns the workflow whose start it awaits. */
+        public Optional<String> start() {
+            return awaited.startsWith(START)
+                    ? Optional.of(awaited.substring(START.length()))
+                    : Optional.empty();
+        }
     }
+
+    /**
+     * An outbox's request for its next search.
+     *
+     * @param found the result of its last one
+     */
+    public record Poll(String application, Optional<Result> found) {}
 
     /**
      * The answer to a search.

@@ -108,6 +108,16 @@ public final class RpcForms {
     public static final Operation<String, Boolean> CANCEL =
             Operation.of("rpc.cancel", TEXT.in("requestId"), FLAG.in("cancelled"));
 
+    /**
+     * A cancellation with all its fields.
+     *
+     * @param arrived see {@link ArrivedRequests}
+     */
+    public record Cancellation(String requestId, boolean arrived) {}
+
+    public static final Operation<Cancellation, Boolean> CANCELLATION =
+            Operation.of(CANCEL.name(), Form.of(Cancellation.class), CANCEL.reply());
+
     public static final Operation<String, List<FunctionInfo>> LIST =
             Operation.of(
                     "rpc.list",

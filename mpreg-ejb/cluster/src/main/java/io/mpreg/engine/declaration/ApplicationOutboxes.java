@@ -60,9 +60,15 @@ public final class ApplicationOutboxes {
      * @param stopped whether the application has stopped in order, without a backlog
      * @param backlogs the latest one, and those of running instances, by the node that got each;
      *     none if no member has any
+     * @param silenceMs the age of the latest backlog; without one, the time since this node has
+     *     noticed that
      */
     public record Outbox(
-            String key, String application, boolean stopped, Map<String, OutboxBacklog> backlogs) {}
+            String key,
+            String application,
+            boolean stopped,
+            Map<String, OutboxBacklog> backlogs,
+            long silenceMs) {}
 
     private record Mark(String application, boolean stopped) {
         static Mark of(OutboxBacklog backlog) {
@@ -82,10 +88,14 @@ public final class ApplicationOutboxes {
     private final Optional<Cluster> cluster;
     private final Questions questions;
     private final OutboxSearches searches;
+    private final UnarrivedStarts starts;
     private final Clock clock;
     private final long startNanos;
     private final Map<String, Mark> marks = new ConcurrentHashMap<>();
     private final Map<String, Kept> kept = new ConcurrentHashMap<>();
+
+    /** The uptime since which no member has had a backlog for a mark. */
+    private final Map<String, Long> unheard = new ConcurrentHashMap<>();
 
     /** The keys of the marks that are being written. */
     private final Set<String> changing = ConcurrentHashMap.newKeySet();
@@ -101,18 +111,24 @@ public final class ApplicationOutboxes {
         this.clock = clock;
         this.startNanos = clock.nanos();
         this.searches = new OutboxSearches(questions, timers, this::uptimeMs);
+        this.starts = new UnarrivedStarts(this, questions);
         registry.watch(KIND, this::changed);
         questions.answer(BACKLOGS, nothing -> answer());
     }
 
     private void changed(String key) {
+        survey = null;
         registry.find(KIND, key)
                 .ifPresentOrElse(
                         stored -> marks.put(key, FORM.fromBytes(stored.value())),
                         () -> {
                             marks.remove(key);
-                            kept.remove(key);
+                            drop(key);
                         });
+    }
+
+    public UnarrivedStarts starts() {
+        return starts;
     }
 
     /** Returns the time for which this node has been taking reports. */
@@ -120,10 +136,12 @@ public final class ApplicationOutboxes {
         return TimeUnit.NANOSECONDS.toMillis(clock.nanos() - startNanos);
     }
 
-    /** Takes a report, and returns the next search for its outbox. */
-    public Optional<OutboxSearch> take(Caller by, OutboxBacklog backlog) {
-        String key =
-                backlog.application().length() + " " + backlog.application() + " " + by.principal();
+    private static String key(Caller by, String application) {
+        return application.length() + " " + application + " " + by.principal();
+    }
+
+    public void take(Caller by, OutboxBacklog backlog) {
+        String key = key(by, backlog.application());
         if (!marks.containsKey(key)
                 && !kept.containsKey(key)
                 && Math.max(marks.size(), kept.size()) >= MAX_OUTBOXES) {
@@ -138,13 +156,25 @@ public final class ApplicationOutboxes {
                             + " outboxes already, so time-outs do not wait for this one; stop an application that is no longer needed",
                     MAX_OUTBOXES);
         }
-        kept.put(key, new Kept(backlog, uptimeMs()));
+        if (kept.put(key, new Kept(backlog, uptimeMs())) == null) {
+            survey = null;
+        }
         Mark mark = Mark.of(backlog);
         if (!mark.equals(marks.get(key))) {
             store(key, Optional.of(mark));
         }
-        backlog.found().ifPresent(result -> searches.answered(key, result));
-        return searches.next(key);
+        if (backlog.last()) {
+            searches.endPoll(key, Optional.empty());
+        }
+    }
+
+    /** Works like {@link OutboxBacklog.Receiver#nextSearch}. */
+    public CompletableFuture<Optional<OutboxSearch>> nextSearch(Caller by, OutboxSearch.Poll poll) {
+        String key = key(by, poll.application());
+        poll.found().ifPresent(result -> searches.answered(key, result));
+        return kept.containsKey(key)
+                ? searches.poll(key)
+                : CompletableFuture.completedFuture(Optional.empty());
     }
 
     /**
@@ -162,8 +192,14 @@ public final class ApplicationOutboxes {
 
     /** Forgets an outbox until its next report. */
     public void forget(String key) {
-        kept.remove(key);
+        drop(key);
         store(key, Optional.empty());
+    }
+
+    private void drop(String key) {
+        kept.remove(key);
+        unheard.remove(key);
+        searches.endPoll(key, Optional.empty());
     }
 
     /* The next report or time-out repeats a change that fails or is left out. */
@@ -226,11 +262,28 @@ public final class ApplicationOutboxes {
         known.forEach(
                 (key, mark) -> {
                     Map<String, OutboxBacklog> backlogs = reported.getOrDefault(key, Map.of());
-                    boolean runs =
-                            backlogs.values().stream()
-                                    .anyMatch(one -> !one.last() && one.ageMs() < LIVE_MS);
-                    all.add(new Outbox(key, mark.application, mark.stopped && !runs, backlogs));
+                    boolean runs = backlogs.values().stream().anyMatch(ApplicationOutboxes::isLive);
+                    all.add(
+                            new Outbox(
+                                    key,
+                                    mark.application,
+                                    mark.stopped && !runs,
+                                    backlogs,
+                                    silenceMs(key, backlogs)));
                 });
         return all;
+    }
+
+    /** Returns whether a backlog is of an instance that still reports. */
+    static boolean isLive(OutboxBacklog backlog) {
+        return !backlog.last() && backlog.ageMs() < LIVE_MS;
+    }
+
+    private long silenceMs(String key, Map<String, OutboxBacklog> backlogs) {
+        if (backlogs.isEmpty()) {
+            return uptimeMs() - unheard.computeIfAbsent(key, any -> uptimeMs());
+        }
+        unheard.remove(key);
+        return backlogs.values().stream().mapToLong(OutboxBacklog::ageMs).min().orElseThrow();
     }
 }

@@ -23,9 +23,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * The searches of outboxes for the rows of overdue waits. The node of the waits gathers them, and
- * asks the member to which the outbox reports. That member hands the search over in its reply to a
- * report, and the next report has the result. A search without a result counts as a find.
+ * The searches of outboxes for the rows of waits. The node of the waits gathers the overdue ones,
+ * and asks the member to which the outbox reports. That member hands the search over in its reply
+ * to the outbox's poll, and the next poll has the result. A search without a result counts as a
+ * find.
  *
  * <p><b>Threads.</b> Thread-safe; no method blocks.
  */
@@ -36,6 +37,9 @@ final class OutboxSearches {
 
     /** The time for an outbox's result, which covers two of its reports. */
     private static final Duration PATIENCE = Duration.ofSeconds(12);
+
+    /** The same for a start, whose search reads few rows, and has a caller who waits. */
+    private static final Duration START_PATIENCE = Duration.ofSeconds(4);
 
     /** The most searches that wait for the outboxes of this member. */
     private static final int MAX_OPEN = 64;
@@ -64,6 +68,9 @@ final class OutboxSearches {
     /** The searches for the outboxes that report to this member, by id and oldest first. */
     private final Map<String, Open> open = new LinkedHashMap<>();
 
+    /** The latest poll of each outbox that has no search. */
+    private final Map<String, CompletableFuture<Optional<OutboxSearch>>> polls = new HashMap<>();
+
     OutboxSearches(Questions questions, Timers timers, LongSupplier uptimeMs) {
         this.questions = questions;
         this.timers = timers;
@@ -72,14 +79,22 @@ final class OutboxSearches {
     }
 
     /** Yields false if the outbox that reports to a member has no row for a wait. Never fails. */
-    synchronized CompletableFuture<Boolean> mayHaveRow(Member member, String key, Wait wait) {
+    CompletableFuture<Boolean> mayHaveRow(Member member, String key, Wait wait) {
         Target target = new Target(member, key);
+        Gathered one = new Gathered(wait, uptimeMs.getAsLong(), new CompletableFuture<>());
+        if (wait.start().isPresent()) {
+            ask(target, List.of(one));
+        } else {
+            gather(target, one);
+        }
+        return one.held;
+    }
+
+    private synchronized void gather(Target target, Gathered one) {
         if (!gathered.containsKey(target)) {
             timers.schedule(GATHERING, () -> send(target));
         }
-        Gathered one = new Gathered(wait, uptimeMs.getAsLong(), new CompletableFuture<>());
         gathered.computeIfAbsent(target, any -> new ArrayList<>()).add(one);
-        return one.held;
     }
 
     private void send(Target target) {
@@ -112,7 +127,13 @@ final class OutboxSearches {
         return new Wait(wait.awaited(), wait.ageMs() + uptimeMs.getAsLong() - at);
     }
 
-    private synchronized CompletableFuture<Result> keep(Request request) {
+    private CompletableFuture<Result> keep(Request request) {
+        CompletableFuture<Result> result = add(request);
+        next(request.key).ifPresent(oldest -> endPoll(request.key, Optional.of(oldest)));
+        return result;
+    }
+
+    private synchronized CompletableFuture<Result> add(Request request) {
         if (open.size() >= MAX_OPEN) {
             return CompletableFuture.failedFuture(unanswered());
         }
@@ -120,7 +141,9 @@ final class OutboxSearches {
         Open search = new Open(request, uptimeMs.getAsLong(), new CompletableFuture<>());
         open.put(id, search);
         timers.schedule(
-                PATIENCE,
+                request.waits.stream().allMatch(wait -> wait.start().isPresent())
+                        ? START_PATIENCE
+                        : PATIENCE,
                 () -> {
                     if (remove(request.key, id).isPresent()) {
                         search.result.completeExceptionally(unanswered());
@@ -145,8 +168,35 @@ final class OutboxSearches {
         remove(key, result.id()).ifPresent(search -> search.result.complete(result));
     }
 
-    /** Returns the oldest search that waits for an outbox. */
-    synchronized Optional<OutboxSearch> next(String key) {
+    /** Yields the oldest search for an outbox when there is one, and ends its earlier poll. */
+    CompletableFuture<Optional<OutboxSearch>> poll(String key) {
+        CompletableFuture<Optional<OutboxSearch>> poll = new CompletableFuture<>();
+        CompletableFuture<Optional<OutboxSearch>> earlier;
+        synchronized (this) {
+            Optional<OutboxSearch> due = next(key);
+            if (due.isPresent()) {
+                return CompletableFuture.completedFuture(due);
+            }
+            earlier = polls.put(key, poll);
+        }
+        if (earlier != null) {
+            earlier.complete(Optional.empty());
+        }
+        return poll;
+    }
+
+    /** Answers the poll of an outbox, if it has one. */
+    void endPoll(String key, Optional<OutboxSearch> search) {
+        CompletableFuture<Optional<OutboxSearch>> poll;
+        synchronized (this) {
+            poll = polls.remove(key);
+        }
+        if (poll != null) {
+            poll.complete(search);
+        }
+    }
+
+    private synchronized Optional<OutboxSearch> next(String key) {
         return open.entrySet().stream()
                 .filter(entry -> entry.getValue().request.key.equals(key))
                 .findFirst()

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
@@ -213,9 +214,15 @@ final class ClusterMonitor
     }
 
     @Override
-    public Optional<OutboxSearch> backlog(OutboxBacklog backlog) {
+    public void backlog(OutboxBacklog backlog) {
         permissions.authorize(Action.REGISTER, MonitorForms.APPLICATION_REPORT.name());
-        return outboxes.take(permissions.caller(), backlog);
+        outboxes.take(permissions.caller(), backlog);
+    }
+
+    @Override
+    public CompletionStage<Optional<OutboxSearch>> nextSearch(OutboxSearch.Poll poll) {
+        permissions.authorize(Action.REGISTER, MonitorForms.APPLICATION_REPORT.name());
+        return outboxes.nextSearch(permissions.caller(), poll);
     }
 
     private void authorize(String operation) {

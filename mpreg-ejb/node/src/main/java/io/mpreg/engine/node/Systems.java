@@ -117,6 +117,7 @@ final class Systems implements AutoCloseable {
                                 platform(),
                                 memory()));
         transactions.gauges(monitor()::gauge);
+        calls.outboxes().starts().searchTransactions(transactions::starts);
         locks =
                 parts.add(
                         new LockEngine(

@@ -23,9 +23,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations of one transaction, with their notes, their room in the queues and their memory.
@@ -43,6 +46,10 @@ final class PreparedOperations {
     private final List<AdmittedOperation> operations = new ArrayList<>(1);
     private final Set<Ulid> operationIds = new HashSet<>();
     private final List<Long> notes = new ArrayList<>(1);
+
+    /** The ids of the workflows that it starts. Any thread may read them. */
+    private volatile @Nullable Set<String> starts;
+
     private long bytes;
     private int dispatched;
     private boolean countsFromCommit;
@@ -123,8 +130,22 @@ final class PreparedOperations {
         notes.addAll(refs.subList(leading.size(), refs.size()));
         operations.addAll(admitted.values());
         operationIds.addAll(admitted.keySet());
+        more.forEach(this::noteStart);
         bytes += reserved;
         return refs.subList(0, leading.size());
+    }
+
+    private void noteStart(DeferredOperation operation) {
+        if (operation instanceof DeferredOperation.Call call) {
+            Set<String> ids = Objects.requireNonNullElseGet(starts, ConcurrentHashMap::newKeySet);
+            ids.add(call.requestId());
+            starts = ids;
+        }
+    }
+
+    boolean starts(String workflow) {
+        Set<String> ids = starts;
+        return ids != null && ids.contains(workflow);
     }
 
     private DeferredOperation takeMark(DeferredOperation operation) {
@@ -218,6 +239,7 @@ final class PreparedOperations {
     void recover(long ref, TransactionNotes.Prepared note, int size) {
         notes.add(ref);
         if (operationIds.add(note.operation().id())) {
+            noteStart(note.operation());
             operations.add(services.runner().restore(takeMark(note.operation()), note.queues()));
             services.memory().add(sender.owner(), TransactionMemory.weight(size));
             bytes += TransactionMemory.weight(size);
@@ -283,6 +305,7 @@ final class PreparedOperations {
         releaseRoom();
         operations.clear();
         operationIds.clear();
+        starts = null;
         services.memory().release(sender.owner(), bytes);
         bytes = 0;
     }

@@ -666,4 +666,9 @@ final class PreparedTransaction {
     synchronized List<DeferredOperation> operations() {
         return operations.list();
     }
+
+    /** Returns whether it has the start of a workflow, without waiting for its monitor. */
+    boolean starts(String workflow) {
+        return operations.starts(workflow);
+    }
 }

@@ -114,6 +114,11 @@ public final class TransactionEngine implements AutoCloseable {
         return table.find(id).isPresent();
     }
 
+    /** Returns whether a transaction that has not ended starts a workflow. It does not block. */
+    public boolean starts(String workflow) {
+        return table.all().anyMatch(one -> one.starts(workflow));
+    }
+
     /** Returns the number of transactions that have not ended. */
     public long open() {
         return table.all().count();

@@ -27,7 +27,6 @@ import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowStatus;
-import io.mpreg.engine.declaration.ApplicationOutboxes;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
@@ -39,9 +38,7 @@ import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.ProviderOptions;
-import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.SessionRpc;
-import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.engine.traffic.TrafficMeter;
@@ -322,7 +319,27 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
     }
 
     @Override
+    public boolean cancelArrived(String requestId) {
+        return answer(cancelArrivedAsync(requestId));
+    }
+
+    @Override
     public CompletableFuture<Boolean> cancelAsync(String requestId) {
+        return cancelArrivedAsync(requestId)
+                .thenCompose(
+                        done ->
+                                done || durable.isEmpty()
+                                        ? CompletableFuture.completedFuture(done)
+                                        : cancelBehindStart(requestId));
+    }
+
+    private CompletableFuture<Boolean> cancelBehindStart(String requestId) {
+        ClientWorkflows node = new ClientWorkflows(durable(), cluster, durable().services().own());
+        return new CancelBehindStart(node, requestId, () -> cancelArrivedAsync(requestId)).run();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> cancelArrivedAsync(String requestId) {
         boolean here = requests.cancel(requestId, context.permissions());
         if (!here && durable.isPresent() && durable().own().has(requestId)) {
             return submitted().cancel(requestId);
@@ -330,30 +347,6 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
         return here || cluster == null
                 ? CompletableFuture.completedFuture(here)
                 : cluster.requests().cancel(requestId, context);
-    }
-
-    @Override
-    public boolean cancelBehindOutboxes(String requestId) {
-        if (cancel(requestId)) {
-            return true;
-        }
-        Optional<ApplicationOutboxes> outboxes =
-                durable.flatMap(calls -> calls.services().workflows().outboxes())
-                        .filter(all -> !all.isEmpty());
-        if (outboxes.isEmpty()) {
-            return false;
-        }
-        RpcHost host = durable().services().host();
-        Scheduler scheduler =
-                new Scheduler(host.platform().workers(), host.platform(), () -> false);
-        return answer(
-                new CancelBehindOutboxes(
-                                submitted(),
-                                outboxes.get(),
-                                scheduler,
-                                host.settings().durable().outboxWait(),
-                                requestId)
-                        .run());
     }
 
     @Override

@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.engine.rpc.ScriptedOutbox;
 import io.mpreg.wire.monitor.OutboxBacklog;
 import io.mpreg.wire.monitor.OutboxBacklog.Row;
-import io.mpreg.wire.monitor.OutboxSearch;
-import io.mpreg.wire.monitor.OutboxSearch.Result;
-import io.mpreg.wire.monitor.OutboxSearch.Wait;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -98,20 +95,9 @@ class OutboxHoldTest extends ClusterFixture {
                                     .requestId(id));
         }
         OutboxBacklog.Receiver node = (OutboxBacklog.Receiver) lab.application("a").monitor();
-        OutboxBacklog full = new OutboxBacklog("shop", 0, FULL, false);
-        Set<String> hidden = Set.of("CALL w7", "CALL w1199");
-
         for (int reports = 0; reports < 7; reports++) {
-            Optional<OutboxSearch> search = node.backlog(full);
-            while (search.isPresent()) {
-                List<Wait> waits = search.get().waits();
-                List<Integer> held =
-                        IntStream.range(0, waits.size())
-                                .filter(i -> hidden.contains(waits.get(i).awaited()))
-                                .boxed()
-                                .toList();
-                search = node.backlog(full.with(new Result(search.get().id(), held)));
-            }
+            node.backlog(new OutboxBacklog("shop", 0, FULL, false, true));
+            ScriptedOutbox.poll(node, "shop", Set.of("CALL w7", "CALL w1199"));
             lab.pass(5_000);
         }
         assertThat(open(ids)).containsExactly("w7", "w1199");

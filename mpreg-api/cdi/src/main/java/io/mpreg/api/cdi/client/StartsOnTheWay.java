@@ -5,8 +5,11 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
+import io.mpreg.api.edition.EditionOption;
+import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.spi.Backoff;
 import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.wire.rpc.ArrivedRequests;
 import io.mpreg.wire.text.LogText;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -26,30 +29,35 @@ record StartsOnTheWay(NodeTracker node, ApplicationTransactions transactions) {
 
     private static final int MAX_PAUSES = 11;
 
-    /** Asks the node about a workflow, and waits briefly for a committed start. */
+    /** Asks the node about a workflow, and from edition 0.6 waits briefly for a committed start. */
     <T> T ask(String workflow, Supplier<T> question, Predicate<T> isKnown) {
         T answer = question.get();
-        return isKnown.test(answer) || !transactions.hasOutbox()
-                ? answer
-                : afterStart(workflow, question);
+        return isKnown.test(answer) || !awaitsOutbox() ? answer : afterStart(workflow, question);
     }
 
-    /** Cancels a workflow now, or has the cancellation wait for a start that is on its way. */
+    private boolean awaitsOutbox() {
+        return transactions.hasOutbox()
+                && node.application().settings().edition().has(EditionOption.STATUS_AWAITS_OUTBOX);
+    }
+
+    /**
+     * Cancels a workflow now, or has the cancellation wait for a start of this application. The
+     * node waits for the starts of others.
+     */
     boolean cancel(String workflow) {
-        Supplier<Boolean> direct = () -> node.client().rpc().cancel(workflow);
-        if (direct.get()) {
+        RpcClient rpc = node.client().rpc();
+        if (rpc instanceof ArrivedRequests arrived && arrived.cancelArrived(workflow)) {
             return true;
         }
         if (transactions.starts(workflow)) {
             transactions.deferCancellation(workflow);
             return true;
         }
-        if (!transactions.hasCommittedStart(workflow)) {
-            return transactions.hasOutbox() && direct.get();
-        }
         // Only the workflow can tell whether a caller may cancel it.
-        return (node.actor().isNone() && keepCancellation(workflow))
-                || afterStart(workflow, direct);
+        return transactions.hasCommittedStart(workflow)
+                ? (node.actor().isNone() && keepCancellation(workflow))
+                        || afterStart(workflow, () -> rpc.cancel(workflow))
+                : rpc.cancel(workflow);
     }
 
     private boolean keepCancellation(String workflow) {

@@ -45,7 +45,15 @@ public final class CommittedStarts {
     public boolean includes(String workflow) {
         try {
             return CompletableFuture.supplyAsync(
-                            () -> database.local(connection -> search(connection, workflow)), apart)
+                            () ->
+                                    database.local(
+                                            connection ->
+                                                    search(
+                                                            connection,
+                                                            database.dialect(),
+                                                            table,
+                                                            workflow)),
+                            apart)
                     .get(PATIENCE_S, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -55,14 +63,17 @@ public final class CommittedStarts {
         }
     }
 
-    private boolean search(Connection connection, String workflow) throws SQLException {
+    /** Works like {@link #includes} on the calling thread. */
+    static boolean search(
+            Connection connection, Dialect dialect, OutboxTable table, String workflow)
+            throws SQLException {
         List<Object> values = new ArrayList<>(List.of(OutboxTable.fitName("CALL " + workflow)));
         String sql =
                 "SELECT BODY FROM MPREG_OUTBOX WHERE DESTINATION = ? AND REFUSAL IS NULL AND "
                         + table.ofApplication(values)
                         // Derby would wait for the rows that the caller's own transaction has
                         // locked.
-                        + (database.dialect() == Dialect.DERBY ? " WITH UR" : "");
+                        + (dialect == Dialect.DERBY ? " WITH UR" : "");
         try (PreparedStatement query = connection.prepareStatement(sql)) {
             OutboxTable.bind(query, values);
             try (ResultSet result = query.executeQuery()) {

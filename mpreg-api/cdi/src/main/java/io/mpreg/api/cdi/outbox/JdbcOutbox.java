@@ -70,6 +70,7 @@ public final class JdbcOutbox {
     private long nextBusyPurge;
     private long nextCount;
     private long stuck;
+    private boolean wasConnected;
 
     /** Creates the outbox in the data source with the given JNDI name, without touching it. */
     public JdbcOutbox(
@@ -118,10 +119,12 @@ public final class JdbcOutbox {
                         settings.takeoverIsSet());
         this.receiver = new RelayNode(node);
         this.loop = new RelayLoop(application.context(), this::step);
+        OutboxSearcher searcher = new OutboxSearcher(database, table, this::runInContext);
         this.monitor =
                 node.monitor(
                         "outbox",
-                        new OutboxMonitor(database, table, memory, node::connectedClient));
+                        new OutboxMonitor(
+                                database, table, memory, searcher, node::connectedClient));
         this.nextPurge = threads.millis();
         this.startsUntil = nextPurge + Millis.of(settings.takeover());
         this.nextCount = nextPurge + HOUSEKEEPING_MS;
@@ -131,6 +134,11 @@ public final class JdbcOutbox {
         if (!threads.dedicate(work)) {
             threads.callbacks().execute(work);
         }
+    }
+
+    private void runInContext(Runnable work) {
+        Executor context = node.application().context();
+        runApart(() -> context.execute(work));
     }
 
     /** Returns the data source, without a connection; empty if it does not exist now. */
@@ -154,8 +162,7 @@ public final class JdbcOutbox {
     }
 
     public CommittedStarts starts() {
-        Executor context = node.application().context();
-        return new CommittedStarts(database, table, work -> runApart(() -> context.execute(work)));
+        return new CommittedStarts(database, table, this::runInContext);
     }
 
     public StepRows steps() {
@@ -274,6 +281,11 @@ public final class JdbcOutbox {
         long now = threads.millis();
 
         boolean connected = node.connectedClient().isPresent();
+        if (connected && !wasConnected) {
+            // A cancellation asks only the outboxes that have reported.
+            monitor.readNow();
+        }
+        wasConnected = connected;
         boolean more = connected && relay.relay(receiver);
         if (more) {
             silent = false;

@@ -8,7 +8,6 @@ import io.mpreg.api.monitor.MonitorReading;
 import io.mpreg.client.MonitorLoop;
 import io.mpreg.wire.monitor.MonitorReport.Retry;
 import io.mpreg.wire.monitor.OutboxBacklog;
-import io.mpreg.wire.monitor.OutboxSearch;
 import io.mpreg.wire.monitor.OutboxState;
 import io.mpreg.wire.monitor.OutboxState.Origin;
 import io.mpreg.wire.monitor.OutboxState.RefusedRow;
@@ -37,16 +36,10 @@ final class OutboxMonitor implements MonitorLoop.Source {
 
     private static final System.Logger LOG = System.getLogger(OutboxMonitor.class.getName());
     private static final String FURTHER_ORIGINS = "(other)";
-    private static final String AWAITABLE =
-            " AND (DESTINATION LIKE 'CALL%' OR DESTINATION LIKE 'PUBLISH %')";
-    static final int PAGE_ROWS = 1000;
-
-    /** The most searches after one reading, so that the next reading is not put off for long. */
-    private static final int MAX_SEARCHES = 10;
-
     private final Database database;
     private final OutboxTable table;
     private final RowsInMemory memory;
+    private final OutboxSearcher searcher;
     private final Supplier<Optional<MpregClient>> node;
     private final ReentrantLock sending = new ReentrantLock();
     private volatile @Nullable OutboxState state;
@@ -61,11 +54,13 @@ final class OutboxMonitor implements MonitorLoop.Source {
             Database database,
             OutboxTable table,
             RowsInMemory memory,
+            OutboxSearcher searcher,
             Supplier<Optional<MpregClient>> node) {
         this.node = node;
         this.database = database;
         this.table = table;
         this.memory = memory;
+        this.searcher = searcher;
     }
 
     @Override
@@ -90,8 +85,8 @@ final class OutboxMonitor implements MonitorLoop.Source {
     }
 
     /**
-     * Tells the node the backlog, and answers its searches. The last report waits for an earlier
-     * one, and none follows it.
+     * Tells the node the backlog, and renews the poll for its searches. The last report waits for
+     * an earlier one, and none follows it.
      */
     @Override
     public void reported(boolean last) {
@@ -119,51 +114,10 @@ final class OutboxMonitor implements MonitorLoop.Source {
     }
 
     private void report(OutboxBacklog.Receiver to, boolean last) {
-        OutboxBacklog backlog = database.local(connection -> backlog(connection, last));
-        long read = table.clock().millis();
-        Optional<OutboxSearch> asked = to.backlog(backlog);
-        for (int round = 0; round < MAX_SEARCHES && asked.isPresent() && !last; round++) {
-            OutboxSearch.Result result = search(asked.get());
-            asked =
-                    to.backlog(
-                            backlog.olderBy(Math.max(0, table.clock().millis() - read))
-                                    .with(result));
+        to.backlog(database.local(connection -> backlog(connection, last)));
+        if (!last) {
+            searcher.poll(to);
         }
-    }
-
-    /** Reads the destinations of all waiting rows, a page at a time. */
-    OutboxSearch.Result search(OutboxSearch search) {
-        long begun = table.clock().millis();
-        AwaitedRows awaited = new AwaitedRows(search);
-        long last = Long.MIN_VALUE;
-        while (last < Long.MAX_VALUE) {
-            long after = last;
-            last = database.local(connection -> searchPage(connection, awaited, begun, after));
-        }
-        return awaited.result();
-    }
-
-    /** Returns the last sequence number that it has examined; the largest number at the end. */
-    private long searchPage(Connection connection, AwaitedRows awaited, long begun, long after)
-            throws SQLException {
-        long last = after;
-        int rows = 0;
-        List<Object> values = new ArrayList<>();
-        String sql =
-                "SELECT SEQ, ID, DESTINATION" + own(false, values) + AWAITABLE + " AND SEQ > ?";
-        values.add(after);
-        try (PreparedStatement query = first(connection, sql, values, PAGE_ROWS)) {
-            query.setFetchSize(PAGE_ROWS);
-            try (ResultSet result = query.executeQuery()) {
-                while (result.next()) {
-                    last = result.getLong(1);
-                    long age = age(result.getString(2), begun);
-                    awaited.add(result.getString(3), age);
-                    rows++;
-                }
-            }
-        }
-        return rows < PAGE_ROWS ? Long.MAX_VALUE : last;
     }
 
     OutboxBacklog backlog(Connection connection, boolean last) throws SQLException {
@@ -172,7 +126,7 @@ final class OutboxMonitor implements MonitorLoop.Source {
         String sql =
                 "SELECT DESTINATION, MIN(ID)"
                         + own(false, values)
-                        + AWAITABLE
+                        + OutboxSearcher.AWAITABLE
                         + " GROUP BY DESTINATION ORDER BY 2";
         List<OutboxBacklog.Row> rows = new ArrayList<>();
         try (PreparedStatement query = connection.prepareStatement(sql)) {
@@ -190,7 +144,8 @@ final class OutboxMonitor implements MonitorLoop.Source {
                 table.owner().application(),
                 Math.max(0, table.clock().millis() - begun),
                 rows,
-                last);
+                last,
+                true);
     }
 
     /** Clears the refusal of some rows, or of all, in their order and a batch at a time. */
@@ -262,8 +217,8 @@ final class OutboxMonitor implements MonitorLoop.Source {
         }
     }
 
-    /* Only the id has the time of the send. */
-    private static long age(String id, long now) {
+    /** Returns the age of a row. Only its id has the time of the send. */
+    static long age(String id, long now) {
         return Ulid.isValid(id) ? Math.max(0, now - Ulid.parse(id).millis()) : 0;
     }
 

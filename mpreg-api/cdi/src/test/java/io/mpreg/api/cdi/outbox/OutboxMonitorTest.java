@@ -3,6 +3,9 @@ package io.mpreg.api.cdi.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.topic.Publication;
@@ -29,9 +32,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ValueSource(strings = {"h2", "derby", "postgresql", "mariadb"})
 @Tag("external")
 class OutboxMonitorTest extends OutboxFixture {
+    private final OutboxSearcher searcher = new OutboxSearcher(database, table, Runnable::run);
     private final OutboxMonitor monitor =
             new OutboxMonitor(
-                    database, table, new RowsInMemory(false, new OwnerCommits()), Optional::empty);
+                    database,
+                    table,
+                    new RowsInMemory(false, new OwnerCommits()),
+                    searcher,
+                    Optional::empty);
 
     OutboxMonitorTest(String product) {
         super(product);
@@ -98,7 +106,7 @@ class OutboxMonitorTest extends OutboxFixture {
     void aSearchFindsTheRowsOfAnyServerThatWereSentInTime() {
         writeAtOnce(
                 table,
-                IntStream.range(0, OutboxMonitor.PAGE_ROWS)
+                IntStream.range(0, OutboxSearcher.PAGE_ROWS)
                         .mapToObj(n -> publication("clicks." + n)));
         write(
                 table("shop", "dead"),
@@ -115,7 +123,34 @@ class OutboxMonitorTest extends OutboxFixture {
                         Wait.forEvent("billed", 0),
                         Wait.forEvent("paid", 1));
 
-        assertThat(monitor.search(new OutboxSearch("id", waits)).held()).containsExactly(0, 3);
+        assertThat(searcher.search(new OutboxSearch("id", waits)).held()).containsExactly(0, 3);
+    }
+
+    @Test
+    void theRowsOfBothReleasesHaveTheOriginOf050() throws Exception {
+        OutboxTable there = table("shop", "there");
+        write(there, "q", 1);
+        asWrittenBy050(there);
+        assertThat(read().origins()).contains(new Origin(there.owner().origin(), 1, 0, 0));
+
+        write(there, operations.send("q", QueueMessage.of(2).orderingKey("key")));
+        assertThat(read().origins()).contains(new Origin(there.owner().origin(), 2, 0, 0));
+    }
+
+    @Test
+    void aSearchForAStartPassesSignals() {
+        RpcRequest start = RpcRequest.of(Command.of("ship", "ship")).requestId("started");
+        write(table("shop", "dead"), operationsNow().call(start));
+        write(table, operationsNow().call(WorkflowFunctions.carrier("signalled", "paid", 1)));
+        write(table("other", "there"), operationsNow().call(start.requestId("foreign")));
+
+        assertThat(List.of("started", "signalled", "foreign"))
+                .filteredOn(
+                        id ->
+                                !searcher.search(new OutboxSearch("id", List.of(Wait.forStart(id))))
+                                        .held()
+                                        .isEmpty())
+                .containsExactly("started");
     }
 
     private DeferredOperation publication(String topic) {

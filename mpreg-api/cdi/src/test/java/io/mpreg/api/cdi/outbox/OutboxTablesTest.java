@@ -170,6 +170,7 @@ class OutboxTablesTest extends OutboxFixture {
                         database,
                         table,
                         new RowsInMemory(false, new OwnerCommits()),
+                        new OutboxSearcher(database, table, Runnable::run),
                         Optional::empty);
         monitor.read();
         assertThat(monitor.outbox().orElseThrow().refusals()).hasSize(1);

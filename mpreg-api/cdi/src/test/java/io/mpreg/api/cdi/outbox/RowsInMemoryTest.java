@@ -310,7 +310,15 @@ class RowsInMemoryTest extends OutboxFixture {
         drain(direct);
         assertThat(hasSearched()).isTrue();
         assertThat(node.delivered).hasSize(12).startsWith("q 1").endsWith("q 2", "q 3");
-        assertThat(new OutboxMonitor(database, table, memory, Optional::empty).read().values())
+        assertThat(
+                        new OutboxMonitor(
+                                        database,
+                                        table,
+                                        memory,
+                                        new OutboxSearcher(database, table, Runnable::run),
+                                        Optional::empty)
+                                .read()
+                                .values())
                 .containsEntry("overflows", 3.0);
     }
 

@@ -158,6 +158,7 @@ public enum FrameType {
     STEP_VALUE(198),
     OUTBOX_BACKLOGS(197),
     OUTBOX_SEARCH(196),
+    TRANSACTION_START(195),
 
     // Locks and counters.
     LOCK_ACQUIRE(150),

@@ -18,6 +18,7 @@ import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.rpc.spi.CallView;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.rpc.ArrivedRequests;
 import io.mpreg.wire.rpc.RpcForms;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -215,7 +216,8 @@ final class CallResource {
 
     static Row cancel(Inquiry in) {
         Inquiry request = in.about(Map.of("requestId", in.text("id")));
-        if (!request.perform(RpcForms.CANCEL, in.client().rpc()::cancel)) {
+        if (!request.perform(
+                RpcForms.CANCEL, ((ArrivedRequests) in.client().rpc())::cancelArrived)) {
             throw MpregRequestException.notFound("running call", in.text("id"));
         }
         return new Row().with("cancelled", true);

@@ -176,7 +176,7 @@ final class WorkflowResource {
     }
 
     static Row cancel(Inquiry in) {
-        if (!byId(in).perform(RpcForms.CANCEL, rpc(in)::cancelBehindOutboxes)) {
+        if (!byId(in).perform(RpcForms.CANCEL, rpc(in)::cancel)) {
             throw conflict(in, status(in), "nothing is left to cancel");
         }
         return new Row().with("cancelled", true);

@@ -45,11 +45,17 @@ public final class MonitorOperations {
                 Action.REGISTER,
                 WORKER,
                 (monitor, report) -> ((MonitorReport.Receiver) monitor).report(report));
-        rows.add(
+        rows.addVoid(
                 MonitorForms.OUTBOX_BACKLOG,
                 Action.REGISTER,
                 WORKER,
                 (monitor, backlog) -> ((OutboxBacklog.Receiver) monitor).backlog(backlog));
+        rows.addAsync(
+                MonitorForms.OUTBOX_POLL,
+                Action.REGISTER,
+                WORKER,
+                (monitor, poll) ->
+                        ((OutboxBacklog.Receiver) monitor).nextSearch(poll).toCompletableFuture());
         all.breaker(ALWAYS)
                 .add(MonitorForms.REQUESTS, MONITOR, WORKER, MonitorOperations::requests);
     }

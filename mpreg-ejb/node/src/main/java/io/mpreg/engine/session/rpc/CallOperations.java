@@ -48,7 +48,14 @@ public final class CallOperations {
         rows.addByHand("rpc.result", CALL, WORKER, CallOperations::result);
         rows.addByHand("rpc.explain", CALL, WORKER, CallOperations::explain);
         rows.breaker(UNLESS_FORCED)
-                .addAsync(RpcForms.CANCEL, CANCEL, READER, SessionRpc::cancelAsync);
+                .addAsync(
+                        RpcForms.CANCELLATION,
+                        CANCEL,
+                        READER,
+                        (rpc, one) ->
+                                one.arrived()
+                                        ? rpc.cancelArrivedAsync(one.requestId())
+                                        : rpc.cancelAsync(one.requestId()));
         rows.addAsync(WorkflowForms.STATUS, CALL, WORKER, SessionRpc::reportAsync);
         rows.add(WorkflowForms.LIST, CALL, WORKER, SessionRpc::search);
         rows.addAsync(WorkflowForms.DECIDE, CANCEL, WORKER, SessionRpc::decideAsync);

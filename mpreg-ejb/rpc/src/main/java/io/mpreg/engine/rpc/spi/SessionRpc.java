@@ -12,6 +12,7 @@ import io.mpreg.api.workflow.DecisionTally;
 import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.wire.rpc.ArrivedRequests;
 import io.mpreg.wire.rpc.WorkflowForms;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +20,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The forms of RPC operations that sessions need. Most do not wait for other nodes. */
-public interface SessionRpc extends RpcClient {
+public interface SessionRpc extends RpcClient, ArrivedRequests {
 
     /**
      * Registers a function; other nodes can call it once {@link #announced} completes.
@@ -51,14 +52,11 @@ public interface SessionRpc extends RpcClient {
     /** Returns whether a function is provided, but only for other applications. */
     boolean isPrivateToOthers(String function);
 
-    /** Cancels a request of any node. */
+    /** Yields what {@link #cancel} returns. It waits for a start that is on its way. */
     CompletableFuture<Boolean> cancelAsync(String requestId);
 
-    /**
-     * Cancels a request, also if its start is in an outbox. It blocks, for seconds if the id is
-     * unknown.
-     */
-    boolean cancelBehindOutboxes(String requestId);
+    /** Yields what {@link #cancelArrived} returns. */
+    CompletableFuture<Boolean> cancelArrivedAsync(String requestId);
 
     /**
      * Returns the result or the state of a submitted request; empty if it is unknown. It blocks.

@@ -146,8 +146,23 @@ record BuiltInSteps(
                         Payload.NULL,
                         Optional.empty());
         return peers.cancel(id, author)
-                .thenCompose(found -> found || hasExpired() ? done(Payload.NULL) : waiting())
+                .thenCompose(found -> found ? done(Payload.NULL) : keepCancellation(peers, id))
                 .exceptionallyCompose(failure -> buryIfRefused(peers, letter, failure));
+    }
+
+    private CompletableFuture<CommandEnd> keepCancellation(WorkflowPeers peers, String id) {
+        if (!hasExpired()) {
+            return waiting();
+        }
+        return store.services
+                .unarrivedStart(id)
+                .thenComposeAsync(
+                        place ->
+                                place.isPresent()
+                                        ? waiting()
+                                        : peers.cancel(id, author)
+                                                .thenCompose(last -> done(Payload.NULL)),
+                        store::onWorker);
     }
 
     private static CompletableFuture<CommandEnd> buryIfRefused(

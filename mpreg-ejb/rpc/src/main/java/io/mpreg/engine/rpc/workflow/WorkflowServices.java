@@ -56,6 +56,12 @@ public record WorkflowServices(
         return host.platform().timers();
     }
 
+    /** Yields a place that may have the start of a workflow, which has reached no store. */
+    public CompletableFuture<Optional<String>> unarrivedStart(String id) {
+        return outboxes.map(all -> all.starts().find(id, settings().outboxWait()))
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+    }
+
     void announce(String requestId) {
         var unused = peers.thenAccept(all -> all.announce(requestId));
     }
