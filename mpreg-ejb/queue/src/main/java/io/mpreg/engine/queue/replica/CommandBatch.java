@@ -5,6 +5,7 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.RecentSends;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
@@ -151,7 +152,7 @@ final class CommandBatch {
         }
         out.octet(code)
                 .number(message.head().queue())
-                .number(RecentSends.fingerprint(message.head()));
+                .number(RecentSends.fingerprint(message.head().queue(), message.head().id()));
         attachments.add(attachment);
         sends.add(progress);
         messageBytes += attachment.size();

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.replica;
 
+import io.mpreg.engine.queue.spi.RecentSends;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.OptionalLong;

@@ -5,6 +5,7 @@ import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.UnknownFormat;
 import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.queue.spi.DedupeKey;
+import io.mpreg.engine.queue.spi.RecentSends;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredQueue;
@@ -55,7 +56,7 @@ final class ReplicatedState {
     private final Map<StoredMark.Slot, StoredMark> series =
             RecentMap.lastAdded(MessageSeries.MAX_PER_RECEIVER);
     private final Map<Integer, UnsettledSends<Boolean>> stamped = new TreeMap<>();
-    private final Map<String, RecentSends> origins = RecentMap.lastUsed(MAX_ORIGINS);
+    private final Map<String, OriginSends> origins = RecentMap.lastUsed(MAX_ORIGINS);
     private final StreamStates streams = new StreamStates();
     private int highestNumber;
     private long time;
@@ -110,7 +111,7 @@ final class ReplicatedState {
         BinaryReader in = BinaryReader.record(commands);
         time = in.number();
         AppliedSends sends = new AppliedSends();
-        RecentSends origin = null;
+        OriginSends origin = null;
         int ordinal = 0;
         boolean keeps = false;
         for (int code = in.octet(); code != CommandBatch.END; code = in.octet()) {
@@ -122,15 +123,15 @@ final class ReplicatedState {
                 case CommandBatch.PUT, CommandBatch.REPEAT -> {
                     int queue = (int) in.number();
                     long fingerprint = in.number();
-                    RecentSends recent = Objects.requireNonNull(origin);
-                    if (code == CommandBatch.REPEAT && recent.find(fingerprint).isPresent()) {
+                    OriginSends ofNode = Objects.requireNonNull(origin);
+                    if (code == CommandBatch.REPEAT && ofNode.find(fingerprint).isPresent()) {
                         sends.repeated(ordinal);
                     } else if (has(queue)) {
-                        recent.add(fingerprint, StreamStates.NO_OFFSET);
+                        ofNode.recent().add(fingerprint, StreamStates.NO_OFFSET);
                         messages.add(Attachment.ref(index, ordinal), queue);
                     }
                     if (keeps && code == CommandBatch.REPEAT && has(queue)) {
-                        recent.deposited().add(fingerprint, StreamStates.NO_OFFSET, time);
+                        ofNode.deposited().add(fingerprint, StreamStates.NO_OFFSET, time);
                     }
                     ordinal++;
                 }
@@ -138,23 +139,23 @@ final class ReplicatedState {
                     int queue = (int) in.number();
                     long fingerprint = in.number();
                     List<byte[]> keys = in.list(BinaryReader::sized);
-                    RecentSends recent = Objects.requireNonNull(origin);
+                    OriginSends ofNode = Objects.requireNonNull(origin);
                     OptionalLong known =
                             code == CommandBatch.APPEND
                                     ? OptionalLong.empty()
-                                    : recent.find(fingerprint);
+                                    : ofNode.find(fingerprint);
                     if (known.isPresent()) {
                         sends.repeated(ordinal);
                         sends.offset(ordinal, known.getAsLong());
                     } else if (streams.has(queue)) {
                         long offset =
                                 streams.append(queue, Attachment.ref(index, ordinal), changes);
-                        recent.add(fingerprint, offset);
+                        ofNode.recent().add(fingerprint, offset);
                         sends.offset(ordinal, offset);
                         keys.forEach(key -> mark(RecordFormats.mark(key)));
                     }
                     if (keeps && code == CommandBatch.APPEND_REPEAT && streams.has(queue)) {
-                        recent.deposited().add(fingerprint, sends.offset(ordinal), time);
+                        ofNode.deposited().add(fingerprint, sends.offset(ordinal), time);
                     }
                     ordinal++;
                 }
@@ -201,8 +202,9 @@ final class ReplicatedState {
         }
     }
 
-    private RecentSends origin(String node) {
-        return origins.computeIfAbsent(node, key -> new RecentSends());
+    private OriginSends origin(String node) {
+        return origins.computeIfAbsent(
+                node, key -> new OriginSends(new RecentSends(OriginSends.WINDOW)));
     }
 
     private void finish(long ref) {
@@ -258,12 +260,12 @@ final class ReplicatedState {
                                 + stamped.values().stream().mapToLong(UnsettledSends::size).sum()
                                 + marks.values().stream().mapToLong(ArrayDeque::size).sum())
                         * OBJECT_BYTES
-                + origins.values().stream().mapToLong(RecentSends::heapBytes).sum()
+                + origins.values().stream().mapToLong(OriginSends::heapBytes).sum()
                 + streams.heapBytes();
     }
 
     private int imageVersion() {
-        if (origins.values().stream().anyMatch(recent -> !recent.deposited().isEmpty())) {
+        if (origins.values().stream().anyMatch(one -> !one.deposited().isEmpty())) {
             return WITH_DEPOSITED;
         }
         return streams.isEmpty() ? PLAIN : WITH_STREAMS;
@@ -290,13 +292,14 @@ final class ReplicatedState {
                                     (mark, to) -> to.sized(RecordFormats.bytes(mark)));
                             out.list(
                                     origins.entrySet(),
-                                    (one, to) -> one.getValue().write(to.text(one.getKey())));
+                                    (one, to) ->
+                                            one.getValue().recent().write(to.text(one.getKey())));
                             if (version >= WITH_STREAMS) {
                                 streams.write(out);
-                                origins.values().forEach(recent -> recent.writeOffsets(out));
+                                origins.values().forEach(one -> one.recent().writeOffsets(out));
                             }
                             if (version == WITH_DEPOSITED) {
-                                origins.values().forEach(recent -> recent.deposited().write(out));
+                                origins.values().forEach(one -> one.deposited().write(out));
                             }
                         }));
     }
@@ -325,14 +328,15 @@ final class ReplicatedState {
         }
         in.list(BinaryReader::sized).forEach(mark -> state.mark(RecordFormats.mark(mark)));
         for (long i = in.number(); i > 0; i--) {
-            state.origins.put(in.text(), RecentSends.read(in));
+            state.origins.put(in.text(), new OriginSends(RecentSends.read(in, OriginSends.WINDOW)));
         }
         if (version >= WITH_STREAMS) {
             state.streams.read(in);
-            state.origins.values().forEach(recent -> recent.readOffsets(in));
+            state.origins.values().forEach(one -> one.recent().readOffsets(in));
         }
         if (version == WITH_DEPOSITED) {
-            state.origins.values().forEach(recent -> recent.readDeposited(in));
+            state.origins.replaceAll(
+                    (node, one) -> new OriginSends(one.recent(), DepositedSends.read(in)));
         }
         return state;
     }

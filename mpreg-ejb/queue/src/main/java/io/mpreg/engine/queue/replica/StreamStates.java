@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.replica;
 
 import io.mpreg.engine.consensus.spi.MachineFiles.Range;
+import io.mpreg.engine.queue.spi.RecentSends;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.wire.bin.BinaryReader;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamStates {
     /** The offset of a message that is in no stream. */
-    static final long NO_OFFSET = -1;
+    static final long NO_OFFSET = RecentSends.NO_OFFSET;
 
     private static final long OBJECT_BYTES = 128;
 

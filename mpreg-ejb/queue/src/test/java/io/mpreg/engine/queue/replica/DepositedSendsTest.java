@@ -64,7 +64,7 @@ class DepositedSendsTest {
         ReplicatedState state = new ReplicatedState();
         apply(state, out -> out.octet(CommandBatch.DEFINE).sized(queue));
         assertThat(apply(state, deposited).isRepeat(0)).isFalse();
-        for (int i = 0; i < RecentSends.WINDOW; i++) {
+        for (int i = 0; i < OriginSends.WINDOW; i++) {
             apply(state, out -> out.octet(CommandBatch.PUT).number(1).number(time));
         }
         assertThat(apply(ReplicatedState.of(state.toImage()), deposited).isRepeat(0)).isTrue();

@@ -5,6 +5,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.spi.RecentSends;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.QueueContents;
@@ -36,8 +37,7 @@ final class SendIntake {
     // Guarded by this.
     private final Position direct = new Position();
     private final Position parked = new Position();
-    private long[] recent = new long[4];
-    private long stored;
+    private final RecentSends recent = new RecentSends(REMEMBERED);
 
     private static final class Position {
         long epoch;
@@ -174,10 +174,7 @@ final class SendIntake {
         for (int i = 0; i < outcomes.length && !replicated; i++) {
             SendReceipt receipt = outcomes[i].receipt();
             if (receipt != null && !receipt.duplicate()) {
-                if (stored == recent.length) {
-                    recent = Arrays.copyOf(recent, Math.min(REMEMBERED, 2 * recent.length));
-                }
-                recent[(int) (stored++ % REMEMBERED)] = fingerprint(receipt.messageId());
+                recent.add(fingerprint(receipt.messageId()), RecentSends.NO_OFFSET);
             }
         }
     }
@@ -208,19 +205,19 @@ final class SendIntake {
             Long offset = retained.get(id);
             if (offset != null) {
                 known.put(id, OptionalLong.of(offset));
-            } else if (waiting.contains(id) || isRecent(fingerprint(id))) {
+            } else if (waiting.contains(id) || isRecent(id)) {
                 known.put(id, OptionalLong.empty());
             }
         }
         return known;
     }
 
-    private synchronized boolean isRecent(long fingerprint) {
-        return Arrays.stream(recent, 0, (int) Math.min(stored, REMEMBERED))
-                .anyMatch(one -> one == fingerprint);
+    private synchronized boolean isRecent(Ulid id) {
+        return recent.find(fingerprint(id)).isPresent();
     }
 
+    /* This memory serves one queue, so its number does not matter. */
     private static long fingerprint(Ulid id) {
-        return id.high() * 0x9E3779B97F4A7C15L + id.low();
+        return RecentSends.fingerprint(0, id);
     }
 }
