@@ -39,7 +39,7 @@ final class PacedTask {
 
     private static final TransitionTable<State, Event, Action> TABLE =
             new TransitionTable<>(
-                    List.of(
+                    List.<Transition<State, Event, Action>>of(
                             on(State.IDLE, Event.CHANGE, State.PAUSING, Action.RUN_AND_PAUSE),
                             on(State.PAUSING, Event.CHANGE, State.BEHIND),
                             on(State.PAUSING, Event.PAUSE_OVER, State.IDLE),

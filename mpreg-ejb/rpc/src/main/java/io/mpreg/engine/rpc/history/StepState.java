@@ -76,7 +76,7 @@ public enum StepState {
     /** The course of the editions up to 0.4. */
     static final TransitionTable<StepState, Event, Action> TABLE =
             new TransitionTable<>(
-                    List.of(
+                    List.<Transition<StepState, Event, Action>>of(
                             on(OPEN, Event.VALUE, DONE, Action.SUCCEED),
                             on(OPEN, Event.REFUSAL, OPEN, Action.RETRY),
                             on(OPEN, Event.FAULT, OPEN, Action.RETRY),

@@ -49,7 +49,7 @@ final class AttachmentLifecycle {
 
     private static final TransitionTable<State, Event, Action> TABLE =
             new TransitionTable<>(
-                    List.of(
+                    List.<Transition<State, Event, Action>>of(
                             on(State.SEEKING, Event.ATTACH, State.ATTACHED, Action.KEEP),
                             on(State.SEEKING, Event.SUSPEND, State.SUSPENDED),
                             on(State.SEEKING, Event.END, State.ENDED),
