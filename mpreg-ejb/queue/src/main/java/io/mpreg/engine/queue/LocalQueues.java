@@ -294,7 +294,7 @@ final class LocalQueues implements NodeQueueClient {
                         shared.ulids.next(),
                         new MessageContent(Optional.empty(), headers, payload),
                         reason),
-                new SendOptions(true, null, false),
+                new SendOptions(true, null, true),
                 false);
     }
 

@@ -246,7 +246,7 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                 : cluster.submissions().submit(draft);
     }
 
-    /* A stored signal or cancellation runs later, so the next one could overtake it. It is stored only if it has to wait, or to report its refusal. */
+    /* A stored signal or cancellation runs later, so the next one could overtake it. It is stored only if it has to wait. */
     private CompletableFuture<String> carryOutOrKeep(RpcRequest request, CallDraft draft) {
         Optional<String> cancelled =
                 DeferredCall.cancelled(request).map(id -> requireShort("requestId", id));
@@ -254,7 +254,7 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                 .thenCompose(
                         call ->
                                 cancelled
-                                        .map(this::cancelIfKnown)
+                                        .map(id -> carryOutCancellation(call, id))
                                         .orElseGet(() -> deliverSignalOf(call)))
                 .exceptionally(failure -> false)
                 .thenComposeAsync(
@@ -270,12 +270,20 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                         durable.services().host().platform().workers());
     }
 
+    private CompletableFuture<Boolean> carryOutCancellation(StoredCall carrier, String id) {
+        return SignalCarrier.tryNow(
+                SentSignal.cancellation(carrier.requestId(), id),
+                any -> cancelIfKnown(id),
+                durable.services().workflows());
+    }
+
     private CompletableFuture<Boolean> deliverSignalOf(StoredCall carrier) {
         return SignalCarrier.signalOf(carrier, durable.services().workflows())
                 .map(
                         signal -> {
                             caller.gate().admitPayload(signal.payload());
-                            return deliver(signal);
+                            return SignalCarrier.tryNow(
+                                    signal, this::deliver, durable.services().workflows());
                         })
                 .orElseGet(() -> CompletableFuture.completedFuture(false));
     }

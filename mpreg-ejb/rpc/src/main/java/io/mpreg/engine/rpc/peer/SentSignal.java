@@ -18,6 +18,12 @@ import java.util.Optional;
  */
 public record SentSignal(
         String id, String requestId, String name, Payload payload, Optional<String> chosenId) {
+    /** Returns the form in which a refused cancellation becomes a dead letter. */
+    public static SentSignal cancellation(String id, String requestId) {
+        return new SentSignal(
+                id, requestId, SignalAddress.CANCELLATION, Payload.NULL, Optional.empty());
+    }
+
     /** Returns the id that tells a repetition from a second signal of its name. */
     public String key() {
         return chosenId.orElse(id);

@@ -11,7 +11,6 @@ import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.peer.SentSignal;
-import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.peer.WorkflowPeers;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.wire.Fields;
@@ -138,13 +137,7 @@ record BuiltInSteps(
     /* An expired one leaves no dead letter, as a direct cancel of an unknown id is no error. */
     private CompletableFuture<CommandEnd> cancel(WorkflowPeers peers, String id) {
         expect(id);
-        SentSignal letter =
-                new SentSignal(
-                        resident.id,
-                        id,
-                        SignalAddress.CANCELLATION,
-                        Payload.NULL,
-                        Optional.empty());
+        SentSignal letter = SentSignal.cancellation(resident.id, id);
         return peers.cancel(id, author)
                 .thenCompose(found -> found ? done(Payload.NULL) : keepCancellation(peers, id))
                 .exceptionallyCompose(failure -> buryIfRefused(peers, letter, failure));
@@ -165,7 +158,7 @@ record BuiltInSteps(
                         store::onWorker);
     }
 
-    private static CompletableFuture<CommandEnd> buryIfRefused(
+    static CompletableFuture<CommandEnd> buryIfRefused(
             WorkflowPeers peers, SentSignal signal, Throwable failure) {
         MpregException known = OpenRequest.failure(failure);
         return RefusalKind.isFinal(known, ErrorCode.PROTOCOL)

@@ -8,6 +8,8 @@ import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.peer.SentSignal;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** A workflow that only carries a signal, before it is stored. */
 public final class SignalCarrier {
@@ -28,5 +30,25 @@ public final class SignalCarrier {
                         && args.size() == step.args().size()
                 ? Optional.of(BuiltInSteps.signal(call.requestId(), step, args))
                 : Optional.empty();
+    }
+
+    /**
+     * Makes a try as its step would. Yields true once the signal is delivered or a dead letter, and
+     * false or a failure if it has to be kept.
+     */
+    public static CompletableFuture<Boolean> tryNow(
+            SentSignal signal,
+            Function<SentSignal, CompletableFuture<Boolean>> delivery,
+            WorkflowServices services) {
+        return CompletableFuture.completedFuture(signal)
+                .thenCompose(delivery)
+                .exceptionallyCompose(
+                        failure ->
+                                services.peers()
+                                        .thenCompose(
+                                                peers ->
+                                                        BuiltInSteps.buryIfRefused(
+                                                                peers, signal, failure))
+                                        .thenApply(buried -> true));
     }
 }

@@ -103,6 +103,9 @@ public interface NodeQueueClient extends QueueClient {
     CompletableFuture<SendReceipt> sendCopy(
             String queue, QueueMessage copy, boolean admitted, boolean waits);
 
-    /** Stores a dead letter in the queue of the unroutable messages. */
+    /**
+     * Stores a dead letter in the queue of the unroutable messages. It is parked while that queue
+     * is out of reach.
+     */
     CompletableFuture<SendReceipt> bury(Headers headers, Payload payload, String reason);
 }
