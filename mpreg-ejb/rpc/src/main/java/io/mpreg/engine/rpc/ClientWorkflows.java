@@ -262,10 +262,13 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                             if (done) {
                                 return CompletableFuture.completedFuture(draft.id());
                             }
-                            if (cancelled.isPresent() && cluster != null) {
-                                OlderKeepers.requireNone(cluster.releaseGate());
+                            if (cluster == null) {
+                                return store(request, draft);
                             }
-                            return store(request, draft);
+                            cancelled.ifPresent(
+                                    any -> OlderKeepers.requireNone(cluster.releaseGate()));
+                            // This also tells the members of one with a generated id.
+                            return cluster.submissions().submit(draft);
                         },
                         durable.services().host().platform().workers());
     }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
@@ -18,16 +20,21 @@ import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.OutboxOrder;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cancellations of transactions, which may reach any node before their workflows. */
 @Tag("slow")
 class KeptCancellationsTest extends ClusterFixture {
     private static final Command PAID = echo("paid", Ref.signal("paid"));
+    private static final Command SHIP = Command.of("ship", "ship", "w");
+
+    private final List<String> shipped = new ArrayList<>();
 
     private void cancel(String node, String id) {
         lab.await(rpc(node).submitAsync(WorkflowFunctions.cancellation(id)));
@@ -61,6 +68,101 @@ class KeptCancellationsTest extends ClusterFixture {
 
         assertThat(status("w").state()).isEqualTo(WorkflowState.CANCELLED);
         assertThat(kept()).isEmpty();
+    }
+
+    private void provideShip() {
+        rpc("c").register(
+                        FunctionSpec.named("ship"), call -> shipped.add(call.arg(0, String.class)));
+    }
+
+    private void assertCancelledBeforeItsFirstStep() {
+        lab.pass(10_000);
+        assertThat(shipped).isEmpty();
+        assertThat(status("w").state()).isEqualTo(WorkflowState.CANCELLED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, b, b", "1, b, c", "3, b, c", "3, a, b"})
+    void onePrecedesTheFirstStepOfAStartAtAnyNode(String replicas, String first, String second) {
+        start("mpreg.queue.replicas", replicas);
+        provideShip();
+
+        cancel(first, "w");
+        submit(second, "w", SHIP);
+
+        assertCancelledBeforeItsFirstStep();
+    }
+
+    @Test
+    void onePrecedesTheFirstStepAfterACrashAtTheStart() {
+        edition = "0.6";
+        start();
+        provideShip();
+        cancel("a", "w");
+        lab.pass(500);
+
+        submit("a", "w", SHIP);
+        lab.cutPower("a");
+        lab.start("a");
+
+        assertCancelledBeforeItsFirstStep();
+    }
+
+    @Test
+    void aStartGoesToItsCancellationAndNotToItsListener() {
+        start();
+        provideShip();
+        RpcRequest request = RpcRequest.of(SHIP, echo("paid", Ref.event("paid"))).requestId("w");
+        DeferredOperation.Call row =
+                new DeferredOperations(Codecs.plain(), Clock.systemUTC()).call(request);
+        lab.await(rpc("c").submitAsync(WorkflowFunctions.listener(request, row.id())));
+
+        cancel("a", "w");
+        lab.blocking(
+                () -> {
+                    rpc("a").submit(request, row.id());
+                    return true;
+                });
+
+        assertCancelledBeforeItsFirstStep();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.4, false", "0.6, false", "0.6, true"})
+    void aStartWaitsForTheNodeOfItsCancellation(String edition, boolean restarts) {
+        this.edition = edition;
+        start();
+        provideShip();
+        cancel("b", "w");
+        lab.cutPower("b");
+        lab.pass(10_000);
+        if (restarts) {
+            lab.cutPower("a");
+            lab.start("a").pass(10_000);
+        }
+
+        assertThatThrownBy(() -> submit("a", "w", SHIP))
+                .hasMessageContainingAll("MPREG-1503", "node 'b'");
+        submit("a", "other", PAID);
+        lab.start("b").pass(10_000);
+        submit("a", "w", SHIP);
+
+        assertCancelledBeforeItsFirstStep();
+    }
+
+    @Test
+    void aStartWaitsForNoNodeIfItsCancellationIsRepeated() {
+        edition = "0.6";
+        start();
+        provideShip();
+        cancel("b", "w");
+        lab.cutPower("b");
+        lab.pass(10_000);
+
+        cancel("c", "w");
+        submit("a", "w", SHIP);
+
+        assertCancelledBeforeItsFirstStep();
     }
 
     @Test

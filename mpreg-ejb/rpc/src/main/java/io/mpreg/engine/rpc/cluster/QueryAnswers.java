@@ -105,6 +105,7 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
                             .thenCompose(rival -> now(Map.of("rival", rival.name())));
             case OPEN_IDS -> now(Map.of("ids", durable.openIdsAfter(query.detail())));
             case TAKE_OVER -> now(durable.has(id) ? YES : NO);
+            case TAKE_CANCELLED -> now(durable.keepsCancellation(id, by) ? YES : NO);
             case STORED ->
                     durable.repeat(id, query.detail(), caller)
                             .thenCompose(stored -> now(stored ? YES : NO));

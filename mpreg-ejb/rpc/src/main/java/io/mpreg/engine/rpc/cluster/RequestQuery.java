@@ -64,7 +64,9 @@ record RequestQuery(Kind kind, String id, Caller caller, String detail) {
         /** The ids of open workflows after the one in the detail. */
         OPEN_IDS,
         /** Stores the request in the detail, if the node has its listener. */
-        TAKE_OVER
+        TAKE_OVER,
+        /** Stores the request in the detail, if the node keeps the caller's cancellation of it. */
+        TAKE_CANCELLED
     }
 
     RequestQuery(Kind kind, String id, ClientContext by) {

@@ -3,8 +3,10 @@ package io.mpreg.engine.rpc.cluster;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.rpc.cluster.RequestQuery.Kind;
 import io.mpreg.engine.rpc.durable.CallDraft;
 import io.mpreg.engine.rpc.durable.CallStore;
@@ -13,6 +15,7 @@ import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.WorkflowOptions;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -81,24 +84,53 @@ public final class Submissions {
         return ids;
     }
 
-    /** Submits a workflow, unless a node has it. One with a listener goes to the node of that. */
+    /**
+     * Submits a workflow, unless a node has it. It goes to the node that keeps its cancellation,
+     * which only there precedes its first step, or else to the node of its listener.
+     */
     public CompletableFuture<String> submit(CallDraft draft) {
-        String listener = draft.call().listener().filter(id -> !durable.own().has(id)).orElse(null);
-        if (listener == null) {
+        if (keepsCancellation(draft)) {
             return submitHere(draft);
         }
+        return ids.knownToHave(cluster.standing().nodes(), cancellationOf(draft)).isEmpty()
+                        || !cluster.releaseGate().hasReached(ReleaseLevel.V0_6)
+                ? submitAtListener(draft)
+                : handOver(draft, Kind.TAKE_CANCELLED, draft.id(), this::submitAtListener);
+    }
+
+    private boolean keepsCancellation(CallDraft draft) {
+        return durable.own().keepsCancellation(draft.id(), draft.caller().permissions());
+    }
+
+    private static String cancellationOf(CallDraft draft) {
+        return SignalAddress.cancellationOf(draft.id()).asId();
+    }
+
+    private CompletableFuture<String> submitAtListener(CallDraft draft) {
+        return draft.call()
+                .listener()
+                .filter(id -> !durable.own().has(id))
+                .map(listener -> handOver(draft, Kind.TAKE_OVER, listener, this::submitHere))
+                .orElseGet(() -> submitHere(draft));
+    }
+
+    private CompletableFuture<String> handOver(
+            CallDraft draft,
+            Kind question,
+            String id,
+            Function<CallDraft, CompletableFuture<String>> otherwise) {
         return holder(
                         draft,
                         new RequestQuery(
-                                Kind.TAKE_OVER,
-                                listener,
+                                question,
+                                id,
                                 draft.caller().caller(),
                                 draft.call().payload().text()))
                 .thenComposeAsync(
                         found ->
                                 found.isPresent()
                                         ? CompletableFuture.completedFuture(draft.id())
-                                        : submitHere(draft),
+                                        : otherwise.apply(draft),
                         workers);
     }
 
@@ -219,12 +251,22 @@ public final class Submissions {
                                         : exclude(unheard, draft, query).thenApply(none -> found));
     }
 
+    /* A workflow would run to its end while its cancellation is on an absent node. */
     private CompletableFuture<?> exclude(Set<String> unheard, CallDraft draft, RequestQuery query) {
         unheard.addAll(cluster.standing().away());
+        return Futures.forAll(
+                keepsCancellation(draft)
+                        ? List.of(query.id())
+                        : List.of(query.id(), cancellationOf(draft)),
+                id -> exclude(unheard, id, draft, query));
+    }
+
+    private CompletableFuture<?> exclude(
+            Set<String> unheard, String id, CallDraft draft, RequestQuery query) {
         if (!isStrict(draft)) {
-            return others.requireNoneUnlessReplicated(query, ids.knownToHave(unheard, query.id()));
+            return others.requireNoneUnlessReplicated(query, ids.knownToHave(unheard, id));
         }
-        return ids.mayHave(unheard, query.id())
+        return ids.mayHave(unheard, id)
                 .thenCompose(nodes -> others.requireNoneUnlessReplicated(query, nodes));
     }
 
@@ -233,7 +275,7 @@ public final class Submissions {
         return switch (query.kind()) {
             case STORED, COPY ->
                     whenDecided(query.id(), from).thenCompose(any -> answers.answer(from, query));
-            case TAKE_OVER ->
+            case TAKE_OVER, TAKE_CANCELLED ->
                     answers.answer(from, query)
                             .thenCompose(
                                     has ->

@@ -407,6 +407,11 @@ public final class QueuedCalls implements CallStore {
         return ifOpen(open -> open.keepsEarlier(signal, by), false);
     }
 
+    /** Returns whether a caller's cancellation of a workflow waits here. */
+    public boolean keepsCancellation(String id, Permissions by) {
+        return ifOpen(open -> open.keepsCancellation(id, by), false);
+    }
+
     /** Returns the state of a request, and has its end announced. */
     public Optional<WorkflowState> watch(String id, Permissions by) {
         return ifOpen(open -> open.queries().watch(id, by), Optional.empty());

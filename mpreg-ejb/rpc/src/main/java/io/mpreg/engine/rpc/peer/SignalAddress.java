@@ -5,6 +5,11 @@ public record SignalAddress(String workflow, String name) {
     /** The name under which a cancellation is kept among the signals. No wait can have it. */
     public static final String CANCELLATION = "(cancel)";
 
+    /** Returns the address of a workflow's cancellation. */
+    public static SignalAddress cancellationOf(String workflow) {
+        return new SignalAddress(workflow, CANCELLATION);
+    }
+
     /**
      * Returns the text under which a node tells the others, among its ids, that it keeps such a
      * signal.

@@ -192,7 +192,12 @@ public final class Workflows {
         services.counts().stores.add(served);
         watches.start();
         // A command may cause an event that a request waits for.
-        var unused = listening.whenComplete((all, failure) -> activations.start(unfinished));
+        var unused =
+                listening.whenComplete(
+                        (all, failure) -> {
+                            unfinished.forEach(this::cancelIfKept);
+                            activations.start(unfinished);
+                        });
     }
 
     private void gone(WorkflowHandle ended, CompletableFuture<?> removed) {
@@ -233,12 +238,13 @@ public final class Workflows {
      */
     public CompletableFuture<?> submit(StoredCall given, Permissions by, Runnable kept) {
         Optional<ListenerTakeover> takeover = ListenerTakeover.of(given, open, activations);
+        StoredCall dated = takeover.map(one -> one.backdate(given)).orElse(given);
+        // After a crash, a stored start would put the first step of a cancelled workflow in doubt.
         LoadedCall loaded =
-                Starts.addFirst(
-                        LoadedCall.of(
-                                takeover.map(one -> one.backdate(given)).orElse(given), services),
-                        services,
-                        activations.calls);
+                keepsCancellation(given.requestId(), by)
+                        ? LoadedCall.of(dated.withStarts(List.of()), services)
+                        : Starts.addFirst(
+                                LoadedCall.of(dated, services), services, activations.calls);
         StoredCall call = loaded.stored();
         WorkflowHandle resident = new WorkflowHandle(call, store.origin(call.origin()));
         List<Watch> waiting = activations.watchesOf(resident, loaded, any -> true);
@@ -262,9 +268,7 @@ public final class Workflows {
             open.checkResult(call);
             open.admit(resident, waiting.stream().mapToLong(Watch::bytes).sum(), by.limits());
         }
-        open.signals
-                .firstOfEachSender(new SignalAddress(resident.id, SignalAddress.CANCELLATION))
-                .forEach(carrier -> cancelBeforeFirstStep(resident, carrier));
+        cancelIfKept(resident);
         CompletableFuture<Void> watching = watches.begin(resident, waiting);
         CompletableFuture<?> listening =
                 takeover.isEmpty()
@@ -290,11 +294,17 @@ public final class Workflows {
         return stored;
     }
 
+    private void cancelIfKept(WorkflowHandle resident) {
+        open.signals
+                .firstOfEachSender(SignalAddress.cancellationOf(resident.id))
+                .forEach(carrier -> cancelBeforeFirstStep(resident, carrier));
+    }
+
     /* A workflow takes the tasks that have waited for its record first. If this one fails, the kept cancellation still makes its own try. */
-    private void cancelBeforeFirstStep(WorkflowHandle unstored, WorkflowHandle kept) {
+    private void cancelBeforeFirstStep(WorkflowHandle resident, WorkflowHandle kept) {
         var unused =
                 activations.ask(
-                        unstored,
+                        resident,
                         workflow ->
                                 workflow.decisions(
                                                 LoadedCall.of(store.request(kept.ref), services)
@@ -438,6 +448,15 @@ public final class Workflows {
     /** Returns whether a signal has to follow one that waits in this store. */
     public boolean keepsEarlier(SentSignal signal, Permissions by) {
         return open.signals.hasEarlier(signal, by);
+    }
+
+    /** Returns whether a caller's cancellation of a workflow waits in this store. */
+    public boolean keepsCancellation(String id, Permissions by) {
+        return open.signals
+                .first(
+                        new CarriedSignal.Line(
+                                by.caller().owner(), SignalAddress.cancellationOf(id)))
+                .isPresent();
     }
 
     /**
