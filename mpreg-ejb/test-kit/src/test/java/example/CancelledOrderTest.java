@@ -184,6 +184,51 @@ class CancelledOrderTest {
         assertThat(stateLater("o")).isEqualTo(end);
     }
 
+    /** Cancels four times as many unknown workflows as a node with a limit of 100 keeps. */
+    private void cancelMissingReminders() {
+        for (int n = 0; n < 40; n++) {
+            String reminder = "reminder" + n;
+            shop.commit(joined -> joined.cancel(reminder));
+            node.settle();
+        }
+        node.advance(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void cancellationsOfUnknownWorkflowsDisplaceTheOldestAndHoldUpNothing() {
+        start("0.6", OUTBOX, "mpreg.rpc.durable-calls", "100");
+        cancelMissingReminders();
+
+        shop.commit(
+                joined -> {
+                    joined.submit(order("o", Duration.ZERO));
+                    joined.cancel("o");
+                    joined.submit(order("reminder0", Duration.ZERO));
+                    joined.submit(order("reminder39", Duration.ZERO));
+                });
+
+        assertThat(stateLater("o")).isEqualTo(WorkflowState.CANCELLED);
+        assertThat(stateLater("reminder39")).isEqualTo(WorkflowState.CANCELLED);
+        assertThat(shop.shipped()).containsExactly("reminder0");
+    }
+
+    @Test
+    void aDisplacedCancellationStillWaitsForAStartInTheOutbox() {
+        start("0.6", OUTBOX, "mpreg.rpc.durable-calls", "100");
+        IntStream.range(0, 100).forEach(n -> rpc.submit(order("early" + n, SOON)));
+        shop.commit(
+                joined -> {
+                    joined.submit(order("o", Duration.ZERO));
+                    joined.cancel("o");
+                });
+
+        cancelMissingReminders();
+
+        node.advance(SOON.multipliedBy(2));
+        assertThat(stateLater("o")).isEqualTo(WorkflowState.CANCELLED);
+        assertThat(shop.shipped()).hasSize(100);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"0.5", "0.6"})
     void anImmediateCancellationWaitsForAStartInTheOutbox(String edition) {

@@ -273,6 +273,7 @@ public final class RpcEngine implements AutoCloseable {
     public void gauges(BiConsumer<String, Supplier<? extends Number>> registry) {
         topics.gauges(registry);
         registry.accept("rpc.workflows.unchecked", fit.remaining()::unchecked);
+        registry.accept("rpc.cancellations.displaced", workflows::displacedCancellations);
         registry.accept("rpc.results.dropped", workflows::droppedResults);
         registry.accept("rpc.results.waitingBytes", waitingResults::bytes);
         registry.accept("rpc.lateValues.dropped", providers.steps().late()::dropped);

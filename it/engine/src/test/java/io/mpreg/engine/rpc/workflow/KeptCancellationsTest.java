@@ -166,6 +166,23 @@ class KeptCancellationsTest extends ClusterFixture {
     }
 
     @Test
+    void oneThatIsDisplacedStillWaitsForTheNodeOfItsWorkflow() {
+        start("mpreg.rpc.durable-calls", "80");
+        submit("a", "w", PAID);
+        lab.cutPower("a");
+        lab.pass(5_000);
+
+        cancel("b", "w");
+        for (int n = 0; n < 20; n++) {
+            cancel("b", "x" + n);
+            lab.pass(100);
+        }
+        lab.start("a").pass(20_000);
+
+        assertThat(status("w").state()).isEqualTo(WorkflowState.CANCELLED);
+    }
+
+    @Test
     void oneWaitsForTheNodeOfItsWorkflow() {
         start();
         submit("a", "w", PAID);
@@ -180,15 +197,32 @@ class KeptCancellationsTest extends ClusterFixture {
 
     @Test
     void thoseForNobodyAreBoundedAndExpireQuietly() {
-        start("mpreg.rpc.durable-calls", "20", "mpreg.rpc.durable-time", "5s");
-        cancel("a", "x");
-        cancel("a", "y");
-        assertThatThrownBy(() -> cancel("a", "z")).hasMessageContaining("MPREG-1429");
+        start("mpreg.rpc.durable-calls", "80", "mpreg.rpc.durable-time", "5s");
+        for (int n = 0; n < 20; n++) {
+            cancel("a", "x" + n);
+            lab.pass(100);
+        }
+        assertThat(kept()).hasSizeBetween(6, 7);
+        assertThat(lab.application("a").monitor().metrics().get("rpc.cancellations.displaced"))
+                .isEqualTo(20L - kept().size());
 
         lab.pass(10_000);
 
         assertThat(kept()).isEmpty();
         assertThat(lab.at("c").list()).doesNotContain("unroutable");
+    }
+
+    @Test
+    void thoseThatCannotExpireAreRefusedAtTheLimit() {
+        start("mpreg.rpc.durable-calls", "20");
+        List.of("x", "y", "z").forEach(id -> submit("a", id, PAID));
+        lab.cutPower("a");
+        lab.pass(5_000);
+
+        cancel("b", "x");
+        cancel("b", "y");
+
+        assertThatThrownBy(() -> cancel("b", "z")).hasMessageContaining("MPREG-1429");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.mpreg.engine.rpc.archive.Shares;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.wire.text.LogText;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -97,6 +98,22 @@ final class Admission {
         }
     }
 
+    private int maxSignals() {
+        return Math.max(1, services.settings().maxCalls() / SIGNALS_PART);
+    }
+
+    /**
+     * Returns the cancellations that a new request displaces. They keep their room until their next
+     * try, so this begins an eighth below the limit. Two go for each new one, so that a share
+     * regains that margin after other shares have grown.
+     */
+    List<WorkflowHandle> displacedBy(WorkflowHandle resident) {
+        CarriedSignal signal = resident.signal;
+        return signal != null && signalCount.charge(signal.share()) >= maxSignals() * 7L / 8
+                ? signals.displace(signal.share(), 2)
+                : List.of();
+    }
+
     /**
      * Adds a new request, or refuses it. Guarded by the lock of submissions.
      *
@@ -104,7 +121,7 @@ final class Admission {
      */
     void admit(WorkflowHandle resident, long extra, UserLimits limits) {
         check(resident.origin.share(), resident.size, resident.chained);
-        int maxSignals = Math.max(1, services.settings().maxCalls() / SIGNALS_PART);
+        int maxSignals = maxSignals();
         if (resident.signal != null && signalCount.charge(resident.signal.share()) >= maxSignals) {
             throw MpregLimitException.of(
                     maxSignals
@@ -135,7 +152,7 @@ final class Admission {
 
         book(resident, 1);
         if (resident.signal != null) {
-            signals.add(resident.signal.line(), resident);
+            signals.add(resident.signal, resident);
         }
         open.put(resident.id, resident);
     }
@@ -154,7 +171,7 @@ final class Admission {
 
             book(resident, -1);
             if (resident.signal != null) {
-                signals.remove(resident.signal.line(), resident);
+                signals.remove(resident.signal, resident);
             }
             services.expectations().forget(resident);
             store.guard.forget(resident);

@@ -144,7 +144,7 @@ record BuiltInSteps(
     }
 
     private CompletableFuture<CommandEnd> keepCancellation(WorkflowPeers peers, String id) {
-        if (!hasExpired()) {
+        if (!resident.displaced && !hasExpired()) {
             return waiting();
         }
         return store.services

@@ -7,6 +7,7 @@ import io.mpreg.engine.rpc.workflow.CarriedSignal.Line;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,7 +33,14 @@ final class KeptSignals {
     private final Map<Line, TreeMap<String, WorkflowHandle>> lines = new HashMap<>();
     private final Map<SignalAddress, Set<Line>> byAddress = new HashMap<>();
 
-    synchronized void add(Line line, WorkflowHandle carrier) {
+    /** The cancellations that are not displaced yet, by their shares, oldest first. */
+    private final Map<String, Set<WorkflowHandle>> displaceable = new HashMap<>();
+
+    synchronized void add(CarriedSignal signal, WorkflowHandle carrier) {
+        Line line = signal.line();
+        if (line.to().name().equals(SignalAddress.CANCELLATION)) {
+            displaceable.computeIfAbsent(signal.share(), any -> new LinkedHashSet<>()).add(carrier);
+        }
         if (lines.computeIfAbsent(line, any -> new TreeMap<>(AS_SENT)).put(carrier.id, carrier)
                 == null) {
 
@@ -40,7 +48,9 @@ final class KeptSignals {
         }
     }
 
-    synchronized void remove(Line line, WorkflowHandle carrier) {
+    synchronized void remove(CarriedSignal signal, WorkflowHandle carrier) {
+        Line line = signal.line();
+        removeDisplaceable(signal.share(), carrier);
         TreeMap<String, WorkflowHandle> kept = lines.get(line);
         if (kept != null && kept.remove(carrier.id, carrier)) {
 
@@ -49,6 +59,22 @@ final class KeptSignals {
                 byAddress.remove(line.to(), Set.of());
             }
         }
+    }
+
+    private void removeDisplaceable(String share, WorkflowHandle carrier) {
+        displaceable.computeIfPresent(
+                share, (same, all) -> all.remove(carrier) && all.isEmpty() ? null : all);
+    }
+
+    /** Marks the oldest cancellations of a share as displaced, and returns them. */
+    synchronized List<WorkflowHandle> displace(String share, int count) {
+        List<WorkflowHandle> oldest =
+                displaceable.getOrDefault(share, Set.of()).stream().limit(count).toList();
+        for (WorkflowHandle carrier : oldest) {
+            carrier.displaced = true;
+            removeDisplaceable(share, carrier);
+        }
+        return oldest;
     }
 
     synchronized Optional<WorkflowHandle> first(Line line) {

@@ -35,6 +35,7 @@ public final class WorkflowCounts {
     private final LongAdder droppedIds = new LongAdder();
     private final RateLimit dropWarnings;
     final LongAdder failedCompensations = new LongAdder();
+    final LongAdder displacedCancellations = new LongAdder();
     final Set<Store> stores = ConcurrentHashMap.newKeySet();
 
     private final AtomicLongArray ended = new AtomicLongArray(WorkflowState.values().length);
@@ -103,6 +104,11 @@ public final class WorkflowCounts {
     /** Returns the number of results that have made room for newer ones. */
     public long droppedResults() {
         return droppedResults.sum();
+    }
+
+    /** Returns the number of kept cancellations that have made room for newer ones. */
+    public long displacedCancellations() {
+        return displacedCancellations.sum();
     }
 
     /** Returns the ids of the first requests that need an operator. */

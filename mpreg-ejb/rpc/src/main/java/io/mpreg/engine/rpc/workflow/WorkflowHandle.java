@@ -99,6 +99,9 @@ final class WorkflowHandle {
     /** Whether a workflow that it waits for has changed since its last try began. */
     volatile boolean hurried;
 
+    /** Whether it is a cancellation that expires early, to make room for newer ones. */
+    volatile boolean displaced;
+
     /** The limits of the user who has submitted it; null if there are none. */
     @Nullable UserLimits limits;
 

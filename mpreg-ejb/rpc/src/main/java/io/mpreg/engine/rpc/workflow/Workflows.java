@@ -266,6 +266,10 @@ public final class Workflows {
                 return CompletableFuture.failedFuture(OpenRequests.stopping());
             }
             open.checkResult(call);
+            for (WorkflowHandle displaced : open.displacedBy(resident)) {
+                services.counts().displacedCancellations.increment();
+                activations.hurry(displaced);
+            }
             open.admit(resident, waiting.stream().mapToLong(Watch::bytes).sum(), by.limits());
         }
         cancelIfKept(resident);
