@@ -311,14 +311,16 @@ class AdapterIT {
                                 reports.add(delivery.body());
                                 var unused = delivery.ack();
                             });
-            await().atMost(Cell.PATIENCE).until(() -> Set.copyOf(reports).size() >= 4);
+            await().atMost(Cell.PATIENCE).until(() -> Set.copyOf(reports).size() >= 6);
         }
         assertThat(reports)
                 .containsOnly(
                         "ear consumer after 2",
                         "ear bean after 2",
                         "war consumer after 2",
-                        "war bean after 2");
+                        "war bean after 2",
+                        "ear subscriber after 2",
+                        "war subscriber after 2");
     }
 
     @ParameterizedTest

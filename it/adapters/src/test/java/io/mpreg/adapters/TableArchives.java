@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.mpreg.adapters.modules.Migration;
 import io.mpreg.adapters.modules.Stock;
 import io.mpreg.adapters.modules.StockListener;
+import io.mpreg.adapters.modules.StockSubscriber;
 import io.mpreg.bench.server.Database;
 import io.mpreg.bench.server.Product;
 import java.io.ByteArrayOutputStream;
@@ -62,11 +63,14 @@ final class TableArchives {
 
     private final String names;
     private final String configuration;
+    private final String stockConfiguration;
 
     TableArchives(Product product, int testPort) {
-        names =
-                NAMES.formatted(
-                        (product == Product.WILDFLY ? "java:/" : "") + Database.DEFAULT_NAME);
+        String database = (product == Product.WILDFLY ? "java:/" : "") + Database.DEFAULT_NAME;
+        names = NAMES.formatted(database);
+        stockConfiguration =
+                "mpreg.client.patience=2m\nmpreg.client.transactions=JOIN\nmpreg.client.outbox="
+                        + database;
         configuration = CONFIGURATION.formatted(testPort);
     }
 
@@ -107,13 +111,20 @@ final class TableArchives {
                                                 + "</sub-deployment><sub-deployment name='migration.war'>"
                                                 + API
                                                 + "</sub-deployment>"),
-                        "stock.jar", zip(module("", Stock.class, StockListener.class), "ear"),
+                        "stock.jar",
+                                zip(
+                                        module(
+                                                "",
+                                                Stock.class,
+                                                StockListener.class,
+                                                StockSubscriber.class),
+                                        "ear"),
                         "migration.war", zip(module("WEB-INF/classes/", Migration.class), "ear"),
                         "lib/configuration.jar",
                                 zip(
                                         Map.of(
                                                 "META-INF/microprofile-config.properties",
-                                                "mpreg.client.patience=2m"),
+                                                stockConfiguration),
                                         "ear"));
         return Files.writeString(folder.resolve("modules.ear"), zip(files, "ear"), ISO_8859_1);
     }
@@ -121,11 +132,14 @@ final class TableArchives {
     /** Returns a plain WAR with the same beans. */
     Path oneModule(Path folder) throws IOException {
         Map<String, String> files =
-                module("WEB-INF/classes/", Stock.class, StockListener.class, Migration.class);
+                module(
+                        "WEB-INF/classes/",
+                        Stock.class,
+                        StockListener.class,
+                        StockSubscriber.class,
+                        Migration.class);
         files.put("WEB-INF/jboss-deployment-structure.xml", structure(""));
-        files.put(
-                "WEB-INF/classes/META-INF/microprofile-config.properties",
-                "mpreg.client.patience=2m");
+        files.put("WEB-INF/classes/META-INF/microprofile-config.properties", stockConfiguration);
         return Files.writeString(folder.resolve("stock.war"), zip(files, "war"), ISO_8859_1);
     }
 

@@ -20,6 +20,7 @@ import io.mpreg.api.cdi.method.ServedMethods;
 import io.mpreg.api.cdi.monitor.MonitorBeans;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.ApplicationHost;
+import io.mpreg.api.cdi.node.DrivenBeans;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.payload.Cases;
 import io.mpreg.api.cdi.payload.DeclaredPayloads;
@@ -117,6 +118,7 @@ public class MpregExtension implements Extension {
     private final DeclaredPayloads payloads = new DeclaredPayloads();
     private final UnseenAnnotations unseen = new UnseenAnnotations();
     private final EjbUsers ejbUsers = new EjbUsers();
+    private final DrivenBeans driven;
     private final StartGate gate;
     private final CacheCalls cacheCalls;
     private final ServiceInjectionPoints services;
@@ -156,6 +158,7 @@ public class MpregExtension implements Extension {
 
         this.transactions = new ApplicationTransactions(node, host.clock());
         this.gate = new StartGate(ejbUsers, node, transactions::callClean);
+        this.driven = new DrivenBeans(node);
         this.client = new InjectedClient(node, transactions);
         this.observed = new ObservedCalls(transactions);
         this.cacheCalls = new CacheCalls(node, cacheMethods, transactions, codec::rules);
@@ -244,6 +247,11 @@ public class MpregExtension implements Extension {
                     })
                     ProcessAnnotatedType<?> type) {
         unseen.discovered(type.getAnnotatedType().getJavaClass());
+    }
+
+    /* EJBs may be absent, so the event cannot name their annotation. */
+    void anyType(@Observes ProcessAnnotatedType<?> type) {
+        driven.inspect(type.getAnnotatedType().getJavaClass());
     }
 
     void bean(@Observes ProcessManagedBean<?> bean) {
@@ -390,6 +398,7 @@ public class MpregExtension implements Extension {
                     .forEach(
                             text -> validation.addDeploymentProblem(new DeploymentException(text)));
             methods.declare(node.prerequisites());
+            driven.declare();
             // No error, because a key of the server may be meant for another application.
             rewriter.unknownKeys().forEach(MpregExtension::warn);
             locked.warnings().forEach(MpregExtension::warn);
@@ -466,6 +475,7 @@ public class MpregExtension implements Extension {
             node.regions().start();
             node.startup().follow(node.application().settings().edition());
             methods.start(manager, node, gate, codec.rules());
+            driven.start();
             monitors.start(manager, node, gate);
             serving = true;
             if (node.host().listsReceivers()) {

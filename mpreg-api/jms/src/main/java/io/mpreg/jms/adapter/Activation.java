@@ -5,6 +5,7 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.edition.EditionOption;
+import io.mpreg.api.spi.MessageDrivenBeans;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.spi.StartingApplications;
 import io.mpreg.api.spi.StartupHold;
@@ -18,6 +19,7 @@ import io.mpreg.jms.link.ApplicationEdition;
 import io.mpreg.jms.link.ConnectionScope;
 import io.mpreg.jms.source.Source;
 import io.mpreg.jms.source.Sources;
+import io.mpreg.wire.transaction.RefusalKind;
 import jakarta.jms.InvalidSelectorException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -48,10 +50,12 @@ final class Activation {
     private final Settings settings;
     private final BeanSettings kind;
     private final MpregDestination destination;
+    private final String nativeName;
     private final ConnectionScope scope;
     private final BeanEndpoint.Bean bean;
     private final StartupHold hold;
     private final Receivers receivers = new Receivers();
+    private final CompletableFuture<Void> answered = new CompletableFuture<>();
 
     // Guarded by this.
     private @Nullable ListenerPool pool;
@@ -73,6 +77,7 @@ final class Activation {
         this.settings = settings;
         this.kind = BeanSettings.of(settings);
         this.destination = BeanLookups.destination(settings, kind);
+        this.nativeName = destination.nativeName();
         Method onMessage = MessageListener.class.getMethod("onMessage", Message.class);
         boolean transacted = endpoints.isDeliveryTransacted(onMessage);
         Login login = Login.of(settings);
@@ -114,6 +119,12 @@ final class Activation {
                 place.application().isEmpty() ? login.application() : place.application(),
                 scope.threads().forClient(),
                 this::clientForReport);
+    }
+
+    /** Describes it for its application. */
+    MessageDrivenBeans.Activated asActivated(Class<?> type, Runnable open) {
+        return new MessageDrivenBeans.Activated(
+                type, nativeName, destination.isTopic(), open, answered);
     }
 
     /** Returns its part of its application's declaration; empty if that makes none. */
@@ -242,9 +253,14 @@ final class Activation {
             if (!keep(made)) {
                 made.close();
             }
+            answered.complete(null);
             return Optional.empty();
         } catch (JMSException | RuntimeException e) {
             JMSException why = JmsErrors.of(e);
+            if (!(why.getCause() instanceof MpregException cause
+                    && RefusalKind.isTransient(cause))) {
+                answered.complete(null);
+            }
             retryLater(why);
             return Optional.of(why);
         }
@@ -319,6 +335,7 @@ final class Activation {
             last = pool;
             pool = null;
         }
+        answered.complete(null);
         scope.reports().close();
         receivers.close();
         try {

@@ -1,5 +1,6 @@
 package io.mpreg.jms.adapter;
 
+import io.mpreg.api.spi.MessageDrivenBeans;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.jms.error.JmsErrors;
@@ -65,6 +66,10 @@ final class Activations {
                                         activation,
                                         endpoints.getEndpointClass().getClassLoader(),
                                         part));
+        MessageDrivenBeans.activated(
+                activation.asActivated(
+                        endpoints.getEndpointClass(),
+                        () -> endsWithin(LocalLink.PATIENCE, activation.open())));
         tried = new WeakReference<>(null);
         CompletableFuture<Optional<JMSException>> attempt = activation.open();
         if (!stalled.isDone()) {

@@ -1,6 +1,7 @@
 package io.mpreg.jms.adapter;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.spi.MessageDrivenBeans;
 import io.mpreg.jms.error.JmsErrors;
 import jakarta.jms.JMSException;
 import jakarta.resource.ResourceException;
@@ -49,12 +50,14 @@ public final class MpregResourceAdapter extends AdapterProperties implements Res
                         new CurrentTransaction(server.getTransactionSynchronizationRegistry()),
                         new Activations(new DeclaredBeans(clients.threads())),
                         new ConcurrentHashMap<>());
+        MessageDrivenBeans.adapterStarted();
     }
 
     @Override
     public void stop() {
         Running last = running;
         if (last != null) {
+            MessageDrivenBeans.adapterStopped();
             last.activations.close();
             running = null;
             last.clients.close();

@@ -10,6 +10,7 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.spi.Advice;
+import io.mpreg.api.spi.MessageDrivenBeans;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.transaction.DeferredOperations;
@@ -26,6 +27,7 @@ import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.ManagedConnection;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.lang.ref.Reference;
 import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.time.Duration;
@@ -37,6 +39,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -171,6 +174,25 @@ class ActivationTest {
         adapter.endpointActivation(bean, spec);
         NodeRegistry.publish(node.node());
         adapter.activations().catchUp();
+        send(new MpregTopic("orders"), "first");
+        assertThat(got(1)).containsExactly("first");
+    }
+
+    @Test
+    void itsApplicationLearnsWhenABeanHasItsSubscription() throws Exception {
+        List<MessageDrivenBeans.Activated> seen = new ArrayList<>();
+        Consumer<MessageDrivenBeans.Activated> application = seen::add;
+        MessageDrivenBeans.watch(application);
+        NodeRegistry.withdraw(node.node());
+        spec.setDestinationType("Topic");
+        adapter.endpointActivation(bean, spec);
+        Reference.reachabilityFence(application);
+        MessageDrivenBeans.Activated activated = seen.get(0);
+        assertThat(activated.destination()).isEqualTo("orders");
+        assertThat(activated.answered()).isNotDone();
+
+        NodeRegistry.publish(node.node());
+        activated.answered().toCompletableFuture().get();
         send(new MpregTopic("orders"), "first");
         assertThat(got(1)).containsExactly("first");
     }

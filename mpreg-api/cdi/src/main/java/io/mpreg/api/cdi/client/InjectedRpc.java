@@ -65,6 +65,19 @@ final class InjectedRpc implements RpcClient, FlowHost {
         return node.client().rpc();
     }
 
+    /** Returns the RPC system once it has what the application declares for a request. */
+    private RpcClient rpc(RpcRequest request) {
+        RpcClient rpc = rpc();
+        node.prerequisites().meetFor(request);
+        return rpc;
+    }
+
+    private RpcClient rpc(String function) {
+        RpcClient rpc = rpc();
+        node.prerequisites().tryForFunction(function);
+        return rpc;
+    }
+
     /** Notes a request for whose end startup code may wait later. */
     private void noteStart(RpcRequest request) {
         if (node.startup().isRunning()) {
@@ -109,8 +122,8 @@ final class InjectedRpc implements RpcClient, FlowHost {
                 ? node.startup()
                         .calling(
                                 List.of(StartupHold.function(function)),
-                                () -> rpc().call(function, args))
-                : rpc().call(function, args);
+                                () -> rpc(function).call(function, args))
+                : rpc(function).call(function, args);
     }
 
     @Override
@@ -118,20 +131,20 @@ final class InjectedRpc implements RpcClient, FlowHost {
         if (node.startup().isRunning()) {
             node.startup().sends(StartupHold.function(function));
         }
-        return rpc().callAsync(function, args);
+        return rpc(function).callAsync(function, args);
     }
 
     @Override
     public RpcResult execute(RpcRequest request) {
         return node.startup().isRunning()
-                ? node.startup().calling(addresses(request), () -> rpc().execute(request))
-                : rpc().execute(request);
+                ? node.startup().calling(addresses(request), () -> rpc(request).execute(request))
+                : rpc(request).execute(request);
     }
 
     @Override
     public CompletionStage<RpcResult> executeAsync(RpcRequest request) {
         noteStart(request);
-        return rpc().executeAsync(request);
+        return rpc(request).executeAsync(request);
     }
 
     @Override
@@ -144,10 +157,10 @@ final class InjectedRpc implements RpcClient, FlowHost {
         }
         // Only a node that has joined can tell a repetition.
         return request.requestId().isEmpty()
-                ? rpc().submit(request)
+                ? rpc(request).submit(request)
                 : node.early()
                         .route(
-                                () -> rpc().submit(request),
+                                () -> rpc(request).submit(request),
                                 () ->
                                         joining.early(
                                                         operations ->
@@ -215,7 +228,7 @@ final class InjectedRpc implements RpcClient, FlowHost {
                 : joining.async(
                         EarlyDeclarer.TOPICS,
                         () -> submit(request),
-                        () -> rpc().submitAsync(request));
+                        () -> rpc(request).submitAsync(request));
     }
 
     @Override

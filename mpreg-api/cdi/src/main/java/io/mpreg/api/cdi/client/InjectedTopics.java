@@ -36,13 +36,11 @@ public final class InjectedTopics implements TopicClient {
         return node.client().topics();
     }
 
-    /* A publication without a guarantee must not wait for the cluster. */
     private TopicClient topics(Publication publication) {
         node.startup().sends(StartupHold.TOPICS);
-        if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
-            node.prerequisites().meetForTopic(publication.topic());
-        }
-        return topics();
+        TopicClient topics = topics();
+        node.prerequisites().meetFor(publication);
+        return topics;
     }
 
     @Override
@@ -58,7 +56,7 @@ public final class InjectedTopics implements TopicClient {
 
     private PublishReceipt publishNow(Publication publication) {
         if (publication.guarantee() == Guarantee.FIRE_AND_FORGET) {
-            return topics().publish(publication);
+            return topics(publication).publish(publication);
         }
         return node.early()
                 .route(

@@ -252,7 +252,7 @@ record ConsumerMethod(
             return all.addReceiver(
                     DefinitionErrors.name(signature.method()), Optional.empty(), List.of());
         }
-        return all.addGroup(
+        return all.addConsumer(
                 declared.creation(annotation.queue()),
                 declared.consumer(annotation),
                 (queues, group) -> {

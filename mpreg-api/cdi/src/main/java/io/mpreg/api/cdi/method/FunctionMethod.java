@@ -163,7 +163,11 @@ record FunctionMethod(
                         + annotation.value()
                         + " of "
                         + DefinitionErrors.name(signature.method()),
-                (client, id) -> client.rpc().register(spec, calls));
+                (client, id) -> {
+                    // The node publishes the results by itself.
+                    spec.publishTo().ifPresent(node.prerequisites()::tryForTopic);
+                    return client.rpc().register(spec, calls);
+                });
     }
 
     private FunctionSpec spec(boolean dev) {

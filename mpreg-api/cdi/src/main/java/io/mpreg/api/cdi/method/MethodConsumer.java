@@ -108,6 +108,10 @@ final class MethodConsumer {
         return tracked;
     }
 
+    List<ConsumerCalls> methods() {
+        return methods;
+    }
+
     private String names() {
         return methods.stream()
                 .map(one -> DefinitionErrors.name(one.method().signature().method()))

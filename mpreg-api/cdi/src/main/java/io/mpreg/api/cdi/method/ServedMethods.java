@@ -218,13 +218,14 @@ public final class ServedMethods {
             Receiver shown =
                     node.receivers().add(served.role().kind(), DefinitionErrors.name(method));
             if (served instanceof ConsumerMethod consumer) {
-                prerequisite(served).metBy(shown);
                 ConsumerCalls calls = consumer.calls(invoker, running.calls, node, shown);
                 consumer.input()
                         .batch()
                         .ifPresentOrElse(
                                 batch ->
-                                        early.consumers.add(
+                                        addConsumer(
+                                                early,
+                                                List.of(calls),
                                                 new BatchConsumer(calls, batch).tracked()),
                                 () -> consumers.add(calls));
             } else if (served instanceof ServedMethod.Registered alone) {
@@ -239,7 +240,7 @@ public final class ServedMethods {
             }
         }
         MethodConsumer.of(consumers, new Cases(rules, node.application().settings().edition()))
-                .forEach(consumer -> early.consumers.add(consumer.tracked()));
+                .forEach(consumer -> addConsumer(early, consumer.methods(), consumer.tracked()));
         // Those that may wait for the cluster's registry come last, so that they delay no others.
         all.addAll(leaders.start(manager, ejbs, node.host(), node.receivers()));
         node.prerequisites().tryBindings(bound);
@@ -250,6 +251,12 @@ public final class ServedMethods {
         early.receivers.add(announcement);
         all.add(announcement);
         node.registerLater(all);
+    }
+
+    private void addConsumer(
+            RunningMethods running, List<ConsumerCalls> methods, TrackedRegistration<?> tracked) {
+        running.consumers.add(tracked);
+        methods.forEach(one -> prerequisite(one.method()).metBy(one.receiver(), tracked));
     }
 
     /**

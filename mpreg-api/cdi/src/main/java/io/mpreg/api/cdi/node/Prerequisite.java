@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.node;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.client.Receiver;
 import io.mpreg.wire.name.SegmentMatcher;
 import java.util.List;
@@ -19,7 +20,7 @@ public final class Prerequisite {
 
     final String description;
 
-    /** The queue of a consumer group. */
+    /** The queue of a consumer or its group. */
     final Optional<String> queue;
 
     final Optional<String> function;
@@ -27,6 +28,12 @@ public final class Prerequisite {
     private final List<String> patterns;
     private volatile @Nullable Receiver receiver;
     volatile @Nullable TrackedRegistration<?> registration;
+
+    /** The group of a consumer; null for any other kind. */
+    private volatile @Nullable Prerequisite group;
+
+    /** The attempt to open a message-driven bean, which only its first message waits for. */
+    volatile @Nullable Runnable opening;
 
     private volatile boolean settled;
     final AtomicBoolean retrying = new AtomicBoolean();
@@ -36,6 +43,9 @@ public final class Prerequisite {
 
     /** The reason why the node could not make it; null before such a failure. */
     volatile @Nullable String postponement;
+
+    /** The failure of its last attempt, if that has not found a stream that others define. */
+    volatile @Nullable MpregException missingStream;
 
     Prerequisite(
             String description,
@@ -51,9 +61,30 @@ public final class Prerequisite {
         this.registration = declaration;
     }
 
+    /** Returns the attachment of a consumer to this group. */
+    Prerequisite consumer() {
+        Prerequisite consumer =
+                new Prerequisite(
+                        "the registration of a consumer of queue " + queue.orElseThrow(),
+                        queue,
+                        Optional.empty(),
+                        List.of(),
+                        null);
+        consumer.group = this;
+        return consumer;
+    }
+
+    boolean isConsumer() {
+        return group != null;
+    }
+
     /** Notes the receiver whose own registration meets it too. */
     public void metBy(Receiver shown) {
         receiver = shown;
+        Prerequisite joined = group;
+        if (joined != null) {
+            joined.metBy(shown);
+        }
     }
 
     /** Notes the receiver, and the registration that a sender may make for it. */
@@ -62,6 +93,11 @@ public final class Prerequisite {
         if (!durable) {
             registration = tracked;
         }
+    }
+
+    /** Returns whether a sender can register its receiver, and none has failed at that. */
+    boolean isUntried() {
+        return opening != null || (registration != null && postponement == null);
     }
 
     boolean hasReceiver() {

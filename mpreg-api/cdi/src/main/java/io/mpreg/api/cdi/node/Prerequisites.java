@@ -9,9 +9,11 @@ import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.client.Receiver;
 import io.mpreg.client.Receivers;
 import io.mpreg.wire.name.SegmentMatcher;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The declarations that an application's messages must not overtake, until a node has answered each
@@ -41,10 +44,13 @@ public final class Prerequisites implements Receivers.Channels {
     private static final System.Logger LOG = System.getLogger(Prerequisites.class.getName());
 
     /** The time for which rows wait for receivers that do not start. Startup code may await one. */
-    private static final Duration LONGEST_START = Duration.ofMinutes(1);
+    static final Duration LONGEST_START = Duration.ofMinutes(1);
 
     /** The details of the failure for a queue that exists, but has no owner now. */
     private static final List<String> OWNER_IS_AWAY = List.of("queue", "retryAfterMs");
+
+    private static final Set<Guarantee> FOR_THE_ATTACHED =
+            Set.of(Guarantee.FIRE_AND_FORGET, Guarantee.BROADCAST, Guarantee.QUORUM);
 
     private final NodeTracker node;
     private final Queue<Prerequisite> pending = new ConcurrentLinkedQueue<>();
@@ -73,8 +79,8 @@ public final class Prerequisites implements Receivers.Channels {
         bindings.add(binding);
     }
 
-    /** Adds a consumer's group, with the settings for its queue if that may be created. */
-    public Prerequisite addGroup(
+    /** Adds a consumer and its group, with the settings for its queue if that may be created. */
+    public Prerequisite addConsumer(
             Optional<QueueSpec> queue, ConsumerSpec consumer, Receivers.Opener opener) {
         EarlyDeclaration group = EarlyDeclaration.of(consumer);
         // A node would create a missing queue for the group, also in the place of a stream.
@@ -83,7 +89,7 @@ public final class Prerequisites implements Receivers.Channels {
                     node.early().expect(EarlyDeclaration.of(spec));
                     node.early().expect(group);
                 });
-        return add(
+        Prerequisite declared =
                 new Prerequisite(
                         group.description(),
                         Optional.of(consumer.queue()),
@@ -91,7 +97,9 @@ public final class Prerequisites implements Receivers.Channels {
                         List.of(),
                         TrackedRegistration.ofDeclaration(
                                 group.description(),
-                                client -> declareGroup(client, group, opener))));
+                                client -> declareGroup(client, group, opener)));
+        add(declared);
+        return add(declared.consumer());
     }
 
     private void declareGroup(MpregClient client, EarlyDeclaration group, Receivers.Opener opener) {
@@ -134,7 +142,8 @@ public final class Prerequisites implements Receivers.Channels {
             ConsumerSpec consumer,
             Optional<QueueBinding> binding,
             Receivers.Opener opener) {
-        addGroup(Optional.of(QueueSpec.named(consumer.queue())), consumer, opener).metBy(channel);
+        addConsumer(Optional.of(QueueSpec.named(consumer.queue())), consumer, opener)
+                .metBy(channel);
         binding.ifPresent(this::expect);
     }
 
@@ -143,7 +152,7 @@ public final class Prerequisites implements Receivers.Channels {
         addReceiver(channel.name(), Optional.empty(), patterns).metBy(channel);
     }
 
-    private Prerequisite add(Prerequisite one) {
+    Prerequisite add(Prerequisite one) {
         // A channel adds one for each subscriber, and the application may never send.
         pending.removeIf(Prerequisite::isMet);
         pending.add(one);
@@ -162,23 +171,24 @@ public final class Prerequisites implements Receivers.Channels {
 
     /** Returns whether a message to a queue has yet to make a declaration. */
     boolean lacksFor(String queue) {
-        return !areMet() && !ofQueue(queue).isEmpty();
+        return !areMet() && ofQueue(queue).stream().anyMatch(one -> one.durable || one.isUntried());
     }
 
     private List<Prerequisite> ofQueue(String queue) {
         return unmet(one -> one.queue.filter(queue::equals).isPresent());
     }
 
+    /* A message by topic creates no queue, so a missing stream need not stop its other receivers. */
     private List<Prerequisite> ofTopic(String topic) {
-        return unmet(
-                one ->
-                        one.hears(topic)
-                                || one.queue.filter(queue -> isBound(queue, topic)).isPresent());
+        return unmet(one -> one.missingStream == null && (one.hears(topic) || isBound(one, topic)));
     }
 
-    private boolean isBound(String queue, String topic) {
-        return bindings.stream()
-                .filter(binding -> binding.queue().equals(queue))
+    private Stream<QueueBinding> bindingsOf(Prerequisite one) {
+        return bindings.stream().filter(binding -> one.queue.equals(Optional.of(binding.queue())));
+    }
+
+    private boolean isBound(Prerequisite one, String topic) {
+        return bindingsOf(one)
                 .flatMap(binding -> binding.patterns().stream())
                 .anyMatch(pattern -> SegmentMatcher.matches(pattern, topic));
     }
@@ -187,63 +197,129 @@ public final class Prerequisites implements Receivers.Channels {
         return switch (operation.kind()) {
             case SEND -> ofQueue(operation.target());
             case SEND_VIA, PUBLISH -> ofTopic(operation.target());
-            case CALL ->
-                    unmet(one -> one.function.filter(name -> calls(operation, name)).isPresent());
+            case CALL -> request(operation).map(this::ofRequest).orElse(List.of());
             case INVALIDATE -> List.of();
         };
     }
 
-    private static boolean calls(DeferredOperation call, String function) {
+    private static Optional<RpcRequest> request(DeferredOperation call) {
         try {
-            return DeferredCall.request((DeferredOperation.Call) call).commands().stream()
-                    .map(Command::function)
-                    .anyMatch(function::equals);
+            return Optional.of(DeferredCall.request((DeferredOperation.Call) call));
         } catch (MpregException malformed) {
             // The node refuses this call for good.
-            return false;
+            return Optional.empty();
         }
+    }
+
+    /* The node sends the result by itself, perhaps before the application has started. */
+    private List<Prerequisite> ofRequest(RpcRequest request) {
+        List<Prerequisite> needed = new ArrayList<>();
+        request.onEnd().flatMap(EndTarget::queue).map(this::ofQueue).ifPresent(needed::addAll);
+        request.onEnd().flatMap(EndTarget::topic).map(this::ofTopic).ifPresent(needed::addAll);
+        request.commands().forEach(command -> needed.addAll(ofFunction(command.function())));
+        return needed;
+    }
+
+    private List<Prerequisite> ofFunction(String function) {
+        return unmet(one -> one.function.filter(function::equals).isPresent());
     }
 
     /** Makes the declarations of a queue, or throws if the node cannot take them now. */
     public void meetForQueue(String queue) {
-        if (!areMet()) {
-            ofQueue(queue).forEach(this::attempt);
+        if (areMet()) {
+            return;
+        }
+        for (Prerequisite one : ofQueue(queue)) {
+            attemptForSender(one);
+            // The message would create a plain queue in its place.
+            MpregException missing = one.missingStream;
+            if (missing != null) {
+                throw missing;
+            }
         }
     }
 
     /** Makes the declarations that hear a topic, or throws if the node cannot take them now. */
     public void meetForTopic(String topic) {
         if (!areMet()) {
-            ofTopic(topic).forEach(this::attempt);
+            ofTopic(topic).forEach(this::attemptForSender);
             tryOtherGroups();
         }
     }
 
-    /** Does the same for an operation of a transaction without an outbox. */
-    void meet(DeferredOperation operation) {
-        if (operation instanceof DeferredOperation.Publish publish
-                && publish.publication().guarantee() == Guarantee.FIRE_AND_FORGET) {
-            // A publication without a guarantee must not wait for the cluster.
-            unmet(one -> !one.durable && one.function.isEmpty() && one.hears(publish.target()))
+    /** Does the same for a publication. One without a guarantee must not wait for the cluster. */
+    public void meetFor(Publication publication) {
+        if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
+            meetForTopic(publication.topic());
+        } else if (!areMet()) {
+            unmet(one -> !one.durable && one.function.isEmpty() && one.hears(publication.topic()))
+                    .stream()
+                    .filter(Prerequisite::isUntried)
                     .forEach(this::tryQuietly);
-        } else if (isByTopic(operation)) {
+        }
+    }
+
+    /** Does the same for the functions of a request, and for the target of its result. */
+    public void meetFor(RpcRequest request) {
+        if (!areMet()) {
+            request.onEnd().flatMap(EndTarget::queue).ifPresent(this::meetForQueue);
+            request.onEnd().flatMap(EndTarget::topic).ifPresent(this::meetForTopic);
+            request.commands().forEach(command -> tryForFunction(command.function()));
+        }
+    }
+
+    /** Works like {@link #meetForTopic}, but does not fail. */
+    public void tryForTopic(String topic) {
+        tryAll(ofTopic(topic)::contains);
+    }
+
+    /** Registers the methods of a function. A failure leaves a call to other providers. */
+    public void tryForFunction(String function) {
+        if (!areMet()) {
+            tryAll(ofFunction(function)::contains);
+        }
+    }
+
+    /** Makes the declarations for an operation of a transaction without an outbox. */
+    void meet(DeferredOperation operation) {
+        if (operation instanceof DeferredOperation.Publish publish) {
+            meetFor(publish.publication());
+        } else if (operation instanceof DeferredOperation.SendVia) {
             meetForTopic(operation.target());
+        } else if (operation instanceof DeferredOperation.Send) {
+            meetForQueue(operation.target());
+        } else if (operation instanceof DeferredOperation.Call) {
+            request(operation).ifPresent(this::meetFor);
+        }
+    }
+
+    /* A consumer needs the owner of its queue, but a send may park without that. */
+    private void attemptForSender(Prerequisite one) {
+        if (one.isConsumer()) {
+            tryAll(one::equals);
         } else {
-            of(operation).forEach(this::attempt);
+            attempt(one);
         }
     }
 
     /**
      * Tries the durable declarations of a message for the outbox, and returns whether the node may
-     * check it now. That check would create a missing queue without its declared settings.
+     * check it now. That check would create a missing queue without its declared settings. They
+     * precede the commit, because another version of the application may take the row over.
      */
     public boolean allowCheck(DeferredOperation row) {
-        if (areMet() || row instanceof DeferredOperation.Publish) {
+        if (areMet() || isPlainPublication(row)) {
             return true;
         }
         List<Prerequisite> durable = of(row).stream().filter(one -> one.durable).toList();
         tryAll(durable::contains);
-        return durable.stream().allMatch(Prerequisite::isMet);
+        return row instanceof DeferredOperation.Publish
+                || durable.stream().allMatch(Prerequisite::isMet);
+    }
+
+    private static boolean isPlainPublication(DeferredOperation operation) {
+        return operation instanceof DeferredOperation.Publish publish
+                && publish.publication().guarantee() == Guarantee.FIRE_AND_FORGET;
     }
 
     private static boolean isByTopic(DeferredOperation operation) {
@@ -263,7 +339,12 @@ public final class Prerequisites implements Receivers.Channels {
      * nothing waits for such a group. Before the start, its queue is left to the startup code.
      */
     private void tryOtherGroups() {
-        tryAll(one -> one.queue.isPresent() && one.hasReceiver());
+        tryAll(
+                one ->
+                        one.durable
+                                && one.queue.isPresent()
+                                && one.hasReceiver()
+                                && one.missingStream == null);
     }
 
     /* After one failure, each further attempt would wait just as long for the node. */
@@ -286,6 +367,9 @@ public final class Prerequisites implements Receivers.Channels {
     public Optional<MpregException> obstacle(DeferredOperation row) {
         List<Prerequisite> missing = new ArrayList<>();
         for (Prerequisite one : of(row)) {
+            if (one.isConsumer() && !missesAbsent(one, row)) {
+                continue;
+            }
             if (isStalled()) {
                 retryInBackground(one);
             } else {
@@ -301,9 +385,28 @@ public final class Prerequisites implements Receivers.Channels {
         return missing.stream().findFirst().map(Prerequisites::refusal);
     }
 
+    /** Returns whether a row may have a guarantee that reaches only the attached consumers. */
+    private boolean missesAbsent(Prerequisite consumer, DeferredOperation row) {
+        if (row instanceof DeferredOperation.Send send) {
+            return FOR_THE_ATTACHED.contains(send.message().guarantee());
+        }
+        Stream<Guarantee> own = Stream.empty();
+        if (row instanceof DeferredOperation.SendVia send) {
+            own = Stream.of(send.message().guarantee());
+        } else if (row instanceof DeferredOperation.Publish publish) {
+            own = Stream.of(publish.publication().guarantee());
+        }
+        return Stream.concat(own, bindingsOf(consumer).flatMap(one -> one.guarantee().stream()))
+                .anyMatch(FOR_THE_ATTACHED::contains);
+    }
+
     /* Only a node that cannot make it leaves the row to other servers. */
     private static MpregException refusal(Prerequisite missing) {
         String reason = "the application has yet to make " + missing.description;
+        MpregException stream = missing.missingStream;
+        if (stream != null) {
+            return RowDelivery.tooEarly(reason + ": " + TrackedRegistrations.describe(stream));
+        }
         String cause = missing.postponement;
         return cause == null
                 ? RowDelivery.tooEarly(reason)
@@ -352,11 +455,18 @@ public final class Prerequisites implements Receivers.Channels {
     private void attempt(Prerequisite one) {
         TrackedRegistration<?> tracked = one.registration;
         if (tracked == null) {
+            Runnable open = one.opening;
+            if (open != null) {
+                node.attachOwn();
+                open.run();
+                one.opening = null;
+            }
             return;
         }
         try {
             if (one.durable) {
                 node.place(tracked);
+                one.missingStream = null;
             } else {
                 node.host()
                         .register(
@@ -367,8 +477,16 @@ public final class Prerequisites implements Receivers.Channels {
             one.postponement = ": " + TrackedRegistrations.describe(later);
             throw later;
         } catch (MpregException refusal) {
-            // It must not stop the messages for good. The receiver's registration reports it.
-            one.settle();
+            // The receiver's registration reports it. Only a missing stream stops any message.
+            boolean lacksStream =
+                    one.durable
+                            && refusal.code() == ErrorCode.NOT_FOUND
+                            && "stream".equals(refusal.details().get("kind"));
+            one.missingStream = lacksStream ? refusal : null;
+            one.postponement = null;
+            if (!lacksStream) {
+                one.settle();
+            }
         }
     }
 }
