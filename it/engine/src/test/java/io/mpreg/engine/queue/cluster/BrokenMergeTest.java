@@ -5,19 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.schedule.ScheduleSpec;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.wire.transaction.DeliveryStamp;
+import io.mpreg.wire.transaction.RelayClient;
+import io.mpreg.wire.transaction.RowDelivery;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -181,10 +190,11 @@ class BrokenMergeTest {
     /** Lets c store a publication, and be lost before it confirms that. */
     private String sendToTwoHomes(Publication publication) {
         int before = lab.disk("c").size();
-        var unused = lab.application("b").topics().publishAsync(publication);
+        var sent = lab.application("b").topics().publishAsync(publication);
         until(() -> lab.disk("c").size() > before);
         lab.network().isolate("c");
         lab.lose("c");
+        lab.await(sent);
         until(() -> lab.disk("a").size() + lab.disk("b").size() > 0);
         lab.pass(1_000);
         return lab.disk("a").size() > 0 ? "a" : "b";
@@ -226,6 +236,36 @@ class BrokenMergeTest {
         lab.heal();
         bringBack("c");
         assertThat(got).containsExactly(1, 0);
+    }
+
+    private boolean relay(String node, DeferredOperation row, DeliveryStamp stamp) {
+        RelayClient client = (RelayClient) lab.client(node).transactions();
+        RowDelivery delivery = new RowDelivery(stamp, List.of(row), Map.of(), false);
+        return lab.blocking(() -> client.relay(delivery)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"b, 0", "a, 2000"})
+    void anOutboxRowThatWasRelayedToTwoHomesOfANameComesOnce(String repeater, int pause) {
+        createName();
+        DeferredOperation row =
+                new DeferredOperations(Codecs.plain(), Clock.systemUTC()).publish(KEPT.payload(1));
+        lab.network().cutOneWay("c", "b");
+        assertThat(relay("b", row, new DeliveryStamp(17, 1, 0, 0, 0))).isFalse();
+        assertThat(lab.disk("c").size()).isOne();
+        lab.network().isolate("c");
+        lab.kill("c");
+        until(() -> lab.node("b").cluster().orElseThrow().member("c").isEmpty());
+        // Without a pause the name has no new home yet, so the repeat is parked.
+        lab.pass(pause);
+
+        assertThat(relay(repeater, row, new DeliveryStamp(17, 2, 1, 1, 1))).isTrue();
+        lab.pass(2_000);
+        List<Integer> got = subscribe("a");
+        lab.heal();
+        bringBack("c");
+
+        assertThat(got).containsExactly(1);
     }
 
     @Test

@@ -316,12 +316,12 @@ public final class QueueWriter {
         return pending.outcome;
     }
 
-    /* Senders repeat their open sends at the new home of a name. A new leader repeats due times, and cannot tell which of them its predecessor has sent. */
+    /* Senders repeat their open sends at the new home of a name, and relays the rows of their open deliveries. A new leader repeats due times, and cannot tell which of them its predecessor has sent. */
     private boolean mayBeAtFormerHome(StoredMessage message) {
         if (queue.settings().replicas() > 1) {
             return false;
         }
-        if (message.origin().repeat() && queue.subscription().isPresent()) {
+        if (message.origin().mayBeRepeated() && queue.subscription().isPresent()) {
             return true;
         }
         DedupeKey.InSeries place = message.head().terms().seriesKey(message.head().id());
@@ -331,8 +331,11 @@ public final class QueueWriter {
     }
 
     private void addReceipt(PendingSend pending) {
+        long groups = pending.message.head().groups();
         ReceiptBook.Entry entry =
-                ReceiptBook.find(queue, pending.message, pending.message.head().groups(), null);
+                pending.message.origin().stamp() == null
+                        ? ReceiptBook.find(queue, pending.message, groups, null)
+                        : ReceiptBook.findRelayed(queue, pending.message, groups);
         List<StoredMark> receipt = entry.receipt().stream().toList();
         pending.message = entry.onto(pending.message, queue);
         var unused =

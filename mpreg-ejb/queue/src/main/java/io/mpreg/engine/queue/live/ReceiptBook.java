@@ -1,9 +1,11 @@
 package io.mpreg.engine.queue.live;
 
+import io.mpreg.api.Headers;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.queue.spi.ContentFingerprint;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.MergeReceipts;
@@ -21,6 +23,7 @@ public final class ReceiptBook {
     public static final long EVERY_GROUP = -1;
 
     private static final long RETAINED = -1;
+    private static final long RELAYED = -2;
 
     /** Room for a head with the longest keys, and for a receipt. */
     private static final int HEAD_BYTES = 7 << 10;
@@ -60,6 +63,13 @@ public final class ReceiptBook {
     /** Looks up a message for a stream's log, which differs from its redriven dead letter. */
     public static Entry findRetained(LiveQueue queue, StoredMessage message) {
         return findAs(queue, message, EVERY_GROUP, RETAINED);
+    }
+
+    /** Looks up an outbox row for a name, whose headers have the time and node of one attempt. */
+    public static Entry findRelayed(LiveQueue queue, StoredMessage message, long groups) {
+        MessageContent content = message.content();
+        MessageContent bare = new MessageContent(content.topic(), Headers.NONE, content.payload());
+        return findAs(queue, new StoredMessage(message.head(), bare), groups, RELAYED);
     }
 
     private static Entry findAs(LiveQueue queue, StoredMessage message, long groups, long form) {

@@ -22,4 +22,9 @@ public record SendOrigin(
     public SendOrigin with(DedupeKey.@Nullable Stamped key, boolean fences) {
         return key == null ? this : new SendOrigin(node, repeat, key, fences);
     }
+
+    /** Returns whether this or any other node may have had the send before. */
+    public boolean mayBeRepeated() {
+        return repeat || (stamp != null && stamp.stamp().openTo() != 0);
+    }
 }

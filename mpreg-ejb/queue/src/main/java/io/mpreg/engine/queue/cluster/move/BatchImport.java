@@ -247,6 +247,9 @@ final class BatchImport {
         for (QueueContents.Message twin : twins) {
             lacking &= ~twin.head().groups();
         }
+        if (lacking != 0 && isMergeOfSubscription()) {
+            lacking = ReceiptBook.findRelayed(queue, one.message(), lacking).lacking();
+        }
         if (waiting != 0) {
             take(
                     one.message(),

@@ -106,7 +106,12 @@ public final class StampedSender {
         DeliveryStamp stamp = send.key.stamp();
         DedupeKey.Stamped lasting =
                 new DedupeKey.Stamped(
-                        new DeliveryStamp(~stamp.source(), stamp.number(), 0, 0, 0),
+                        new DeliveryStamp(
+                                ~stamp.source(),
+                                stamp.number(),
+                                0,
+                                stamp.openFrom(),
+                                stamp.openTo()),
                         send.key.send());
         return queues.parking()
                 .park(queue, send.item(lasting))
