@@ -1,6 +1,7 @@
 package io.mpreg.engine.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
@@ -20,8 +21,10 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.queue.cluster.OwnerSteps;
 import io.mpreg.engine.queue.spi.UnsettledSends;
+import io.mpreg.engine.registry.RegistrySteps;
 import io.mpreg.wire.transaction.DeliveryStamp;
 import io.mpreg.wire.transaction.RelayClient;
 import io.mpreg.wire.transaction.RowDelivery;
@@ -403,5 +406,21 @@ class RelayedRowsTest {
         assertThat(relay("b", first, parked)).isEmpty();
         lab.pass(1_000);
         assertThat(got).containsExactly(1, 2);
+    }
+
+    @Test
+    void noStampLeavesBesideANodeThatCouldNotReadIt() {
+        try (RegistrySteps mixed = new RegistrySteps(1)) {
+            mixed.network().installRelease(ReleaseLevel.V0_5, "c");
+            mixed.form("a", "b", "c");
+            RelayClient node = (RelayClient) mixed.client("a").transactions();
+            RowDelivery delivery = new RowDelivery(stamp(), List.of(row(1)), Map.of(), false);
+
+            assertThatThrownBy(() -> node.relay(delivery))
+                    .isInstanceOfSatisfying(
+                            MpregException.class,
+                            e -> assertThat(e).matches(RowDelivery::isUnsupported));
+            assertThat(mixed.at("a").list()).isEmpty();
+        }
     }
 }

@@ -7,7 +7,6 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.DefinitionGate;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.Permissions;
@@ -38,6 +37,7 @@ import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.QueueHolds;
+import io.mpreg.engine.queue.v050.OlderOwners;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -298,8 +298,8 @@ final class ClusterPlacement implements QueuePlacement {
     }
 
     @Override
-    public boolean hasReached(ReleaseLevel level) {
-        return cluster.context.cluster().releaseGate().hasReached(level);
+    public void requireStamps() {
+        OlderOwners.requireNone(cluster.context.cluster().releaseGate(), hasJoined());
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.cluster.send.ParkedSends;
 import io.mpreg.engine.queue.cluster.send.Parking;
@@ -91,14 +90,10 @@ public final class DeferredSends {
         return new DeferredSends(placement, topics, exported, false);
     }
 
-    /** Begins the messages of a relay's delivery. */
+    /** Begins the messages of a relay's delivery, or throws if some node cannot read a stamp. */
     public RelayedSends relayed(DeliveryStamp stamp) {
+        placement.requireStamps();
         return new RelayedSends(placement, this, stamp);
-    }
-
-    /** Returns whether all nodes recognise a send by its stamp. */
-    public boolean takesStamps() {
-        return placement.hasReached(ReleaseLevel.V0_6);
     }
 
     /** A message and its room in a queue. Used by one thread at a time. */

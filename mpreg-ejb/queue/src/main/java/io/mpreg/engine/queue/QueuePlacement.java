@@ -3,7 +3,6 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.backup.QueueHomes;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
@@ -111,10 +110,8 @@ interface QueuePlacement
      */
     void checkRoom(String name, int size, boolean park, Supplier<QueueSend> copy);
 
-    /** Returns whether all nodes run a release or a later one. */
-    default boolean hasReached(ReleaseLevel level) {
-        return true;
-    }
+    /** Throws unless all nodes recognise a send by its stamp. */
+    default void requireStamps() {}
 
     /** Waits for the outcome of a send. */
     <T> T awaitSend(CompletableFuture<T> sent);

@@ -85,14 +85,6 @@ final class OutboxDeliveries {
 
     /** Delivers the rows of a relay, and returns the refusals by id. */
     Map<Ulid, MpregException> relay(Caller sender, RowDelivery delivery) {
-        if (!store.takesStamps()) {
-            // A node with an empty disk learns the level of its cluster when it joins.
-            throw store.hasJoined()
-                    ? RowDelivery.unsupported()
-                    : MpregException.of(
-                            ErrorCode.UNAVAILABLE,
-                            "this node has not joined its cluster yet; deliver the rows again later");
-        }
         return deliver(
                 sender,
                 delivery.operations(),

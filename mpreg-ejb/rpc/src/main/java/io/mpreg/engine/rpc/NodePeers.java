@@ -3,7 +3,6 @@ package io.mpreg.engine.rpc;
 import io.mpreg.api.Headers;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.cluster.spi.Belonging;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.LateTries;
@@ -14,6 +13,7 @@ import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.peer.WorkflowPeers;
 import io.mpreg.engine.rpc.provider.LateValues;
 import io.mpreg.engine.rpc.provider.StepQuery;
+import io.mpreg.engine.rpc.v050.OlderKeepers;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -65,8 +65,10 @@ record NodePeers(KeptCalls durable, LateTries tries, @Nullable ClusterRpc cluste
     }
 
     @Override
-    public boolean hasReached(ReleaseLevel level) {
-        return cluster == null || cluster.releaseGate().hasReached(level);
+    public CompletableFuture<Optional<WorkflowState>> watchAhead(String id, ClientContext by) {
+        return cluster == null
+                ? watch(id, by)
+                : OlderKeepers.hideEnd(cluster.releaseGate(), () -> watch(id, by));
     }
 
     @Override

@@ -16,6 +16,8 @@ import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
+import io.mpreg.engine.registry.RegistrySteps;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -246,6 +248,20 @@ class SignalsTest extends ClusterFixture {
         signal("c", "parent", 1);
 
         assertThat(steps("parent")).containsExactly("1", "\"SUCCEEDED\"");
+    }
+
+    @Test
+    void noSuchEndIsStoredBesideANodeThatCouldNotReadIt() {
+        lab = new RegistrySteps(1, "mpreg.rpc.durable-result-time", "1m");
+        lab.network().installRelease(ReleaseLevel.V0_5, "c");
+        lab.form("a", "b", "c");
+        submit("a", "child", echo("quick", 1));
+        submit("b", "parent", PAID, Command.awaiting("child", "child"));
+        lab.pass(130_000);
+
+        signal("a", "parent", 1);
+
+        assertThat(steps("parent")).hasSize(2).doesNotContain("\"SUCCEEDED\"");
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.mpreg.engine.rpc.peer;
 
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.cluster.spi.Belonging;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.provider.LateValues;
 import io.mpreg.engine.rpc.provider.StepQuery;
@@ -40,8 +39,8 @@ public interface WorkflowPeers {
 
     Belonging belonging();
 
-    /** Returns whether every node can read the records of a release. */
-    boolean hasReached(ReleaseLevel level);
+    /** Works like {@link #watch} for an end that will be stored as a fact. */
+    CompletableFuture<Optional<WorkflowState>> watchAhead(String requestId, ClientContext by);
 
     /**
      * Yields empty unless a missing node may have the only copy of a confirmed event, or else that

@@ -1,18 +1,31 @@
 package io.mpreg.engine.rpc.v050;
 
+import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.cluster.ReleaseGate;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
-/**
- * The nodes of 0.5.0, which would keep a cancellation until their upgrade while its workflow runs.
- */
+/** The nodes of 0.5.0, as the keepers of workflows that they cannot run or read. */
 public final class OlderKeepers {
     private OlderKeepers() {}
 
-    /** Refuses for the time being to store a cancellation while such a node is known. */
+    /**
+     * Refuses for the time being to store a cancellation while such a node is known. That node
+     * would keep it until its upgrade, while its workflow runs.
+     */
     public static void requireNone(ReleaseGate gate) {
         if (!gate.hasReached(ReleaseLevel.V0_6) && !gate.nodesBelow(ReleaseLevel.V0_6).isEmpty()) {
             gate.require(ReleaseLevel.V0_6, "a cancellation that precedes its workflow");
         }
+    }
+
+    /** Yields no state while the cluster may have such a node, which cannot read it as a fact. */
+    public static CompletableFuture<Optional<WorkflowState>> hideEnd(
+            ReleaseGate gate, Supplier<CompletableFuture<Optional<WorkflowState>>> watch) {
+        return gate.hasReached(ReleaseLevel.V0_6)
+                ? watch.get()
+                : CompletableFuture.completedFuture(Optional.empty());
     }
 }

@@ -2,7 +2,6 @@ package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.WorkflowState;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Template;
@@ -13,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
@@ -103,17 +101,12 @@ final class AwaitedEnds {
                 : Optional.empty();
     }
 
-    /* The next look repeats a question that fails. A node of 0.5.0 could not read the fact. */
+    /* The next look repeats a question that fails. */
     private void ask(String id) {
         services.expectations().add(id, resident, hurry);
         var unused =
                 services.peers()
-                        .thenCompose(
-                                peers ->
-                                        peers.hasReached(ReleaseLevel.V0_6)
-                                                ? peers.watch(id, author)
-                                                : CompletableFuture.completedFuture(
-                                                        Optional.<WorkflowState>empty()))
+                        .thenCompose(peers -> peers.watchAhead(id, author))
                         .thenAccept(
                                 state ->
                                         state.filter(WorkflowState::isFinal)
