@@ -2,14 +2,12 @@ package io.mpreg.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agroal.api.AgroalDataSource;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.topic.Publication;
-import io.mpreg.bench.server.DatabaseServer;
 import io.mpreg.test.ClusterNode;
 import io.mpreg.test.TestCluster;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,7 +16,6 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 import jakarta.transaction.Transactional;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,21 +24,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A dead server's backlog behind a full queue. {@code ledger.backlog} is the number of rows. */
-@Tag("external")
-class KitBacklogTest {
+class KitBacklogTest extends PostgresFixture {
     private static final int ROWS = Integer.getInteger("ledger.backlog", 1000);
     private static final int PER_COMMIT = 500;
-
-    private static DatabaseServer database;
-    private static Tables tables;
-    private static AgroalDataSource pool;
 
     @ApplicationScoped
     static class Shop {
@@ -69,22 +58,6 @@ class KitBacklogTest {
         void order() {
             mpreg.queues().send("orders", "an order");
         }
-    }
-
-    @BeforeAll
-    static void startDatabase() throws Exception {
-        database =
-                DatabaseServer.start(
-                        "postgresql", Path.of("../..").toAbsolutePath(), KitLedgerTest.freePort());
-        tables = new Tables(database.database());
-        pool = KitSite.pool(database.database());
-    }
-
-    @AfterAll
-    static void stopDatabase() throws Exception {
-        pool.close();
-        tables.close();
-        database.close();
     }
 
     @ParameterizedTest

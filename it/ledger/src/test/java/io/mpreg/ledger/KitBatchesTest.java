@@ -2,19 +2,16 @@ package io.mpreg.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agroal.api.AgroalDataSource;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.MpregBatch;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
-import io.mpreg.bench.server.DatabaseServer;
 import io.mpreg.test.TestNode;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -22,20 +19,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A consumer of batches with an inbox in PostgreSQL. Each invoice names its transaction. */
-@Tag("external")
-class KitBatchesTest {
-
-    private static DatabaseServer database;
-    private static Tables tables;
-    private static AgroalDataSource pool;
+class KitBatchesTest extends PostgresFixture {
 
     private TestNode node;
 
@@ -59,22 +48,6 @@ class KitBatchesTest {
                 }
             }
         }
-    }
-
-    @BeforeAll
-    static void startDatabase() throws Exception {
-        database =
-                DatabaseServer.start(
-                        "postgresql", Path.of("../..").toAbsolutePath(), KitLedgerTest.freePort());
-        tables = new Tables(database.database());
-        pool = KitSite.pool(database.database());
-    }
-
-    @AfterAll
-    static void stopDatabase() throws Exception {
-        pool.close();
-        tables.close();
-        database.close();
     }
 
     @BeforeEach

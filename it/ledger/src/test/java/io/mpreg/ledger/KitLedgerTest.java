@@ -2,13 +2,7 @@ package io.mpreg.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agroal.api.AgroalDataSource;
-import io.mpreg.bench.server.DatabaseServer;
 import io.mpreg.ledger.app.Routes;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,14 +12,12 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** The ledger on the test kit and PostgreSQL. The module's README has the properties. */
-@Tag("external")
-class KitLedgerTest {
+class KitLedgerTest extends PostgresFixture {
 
     private static final boolean SAGAS_ONLY = Boolean.getBoolean("ledger.sagas-only");
 
@@ -34,33 +26,9 @@ class KitLedgerTest {
     /** The highest value of each figure in all seeds. */
     private static final Map<String, Long> HIGHEST = new TreeMap<>();
 
-    private static DatabaseServer database;
-    private static Tables tables;
-    private static AgroalDataSource pool;
-
-    @BeforeAll
-    static void startDatabase() throws Exception {
-        database =
-                DatabaseServer.start("postgresql", Path.of("../..").toAbsolutePath(), freePort());
-        tables = new Tables(database.database());
-        // Only the database's processes crash, so the operating system keeps their writes.
-        tables.execute("ALTER SYSTEM SET fsync = off");
-        tables.execute("SELECT pg_reload_conf()");
-        pool = KitSite.pool(database.database());
-    }
-
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     @AfterAll
-    static void stopDatabase() throws Exception {
+    static void printFigures() {
         HIGHEST.forEach((name, value) -> System.out.println("highest " + name + " " + value));
-        pool.close();
-        tables.close();
-        database.close();
     }
 
     /**
@@ -78,6 +46,12 @@ class KitLedgerTest {
         int first = Integer.getInteger("ledger.first", 0);
         return IntStream.range(first, first + Integer.getInteger("ledger.seeds", faults.size()))
                 .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed, faults)));
+    }
+
+    /* The first turn of a cut has three nodes, and the second a pair. */
+    @Test
+    void allWorkGoesOnAtTheWinnerOfAPairsCut() throws SQLException {
+        run(1, List.of(LedgerFault.CUT));
     }
 
     private static int nodes(int seed, List<LedgerFault> faults) {

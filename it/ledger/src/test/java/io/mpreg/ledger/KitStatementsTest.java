@@ -2,10 +2,8 @@ package io.mpreg.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agroal.api.AgroalDataSource;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.MpregConsumer;
-import io.mpreg.bench.server.DatabaseServer;
 import io.mpreg.test.TestNode;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -15,7 +13,6 @@ import jakarta.inject.Singleton;
 import jakarta.transaction.Transactional;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -24,16 +21,13 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The SQL statements that an order and its invoice cost on PostgreSQL. */
-@Tag("external")
-class KitStatementsTest {
+class KitStatementsTest extends PostgresFixture {
     private static final int ORDERS = 200;
     private static final AtomicInteger STATEMENTS = new AtomicInteger();
 
-    private static AgroalDataSource pool;
     private static volatile Thread sender;
 
     /** While it is closed, only the sender gets connections, so that its rows make a batch. */
@@ -113,32 +107,22 @@ class KitStatementsTest {
 
     @Test
     void anOrderCostsFourAndTheRelayTwoForABatch() throws Exception {
-        Path root = Path.of("../..").toAbsolutePath();
-        try (DatabaseServer database =
-                        DatabaseServer.start("postgresql", root, KitLedgerTest.freePort());
-                Tables tables = new Tables(database.database());
-                AgroalDataSource opened = KitSite.pool(database.database())) {
-            pool = opened;
-            tables.execute("CREATE TABLE orders (id INT); CREATE TABLE invoices (id INT)");
-            try (TestNode node =
-                    TestNode.start(Site.applicationKeys("0.5", "jdbc/shop"), Shop.class)) {
-                node.settle();
-                // The first order also checks the data source.
-                statementsOf(node, 1);
+        tables.execute("CREATE TABLE orders (id INT); CREATE TABLE invoices (id INT)");
+        try (TestNode node = TestNode.start(Site.applicationKeys("0.5", "jdbc/shop"), Shop.class)) {
+            node.settle();
+            // The first order also checks the data source.
+            statementsOf(node, 1);
 
-                assertThat(statementsOf(node, 1)).isEqualTo(4 + 2);
-                // The relay may have taken the first rows before it waited for its connection.
-                assertThat(statementsOf(node, ORDERS)).isBetween(4 * ORDERS + 2, 4 * ORDERS + 4);
-                assertThat(tables.count("invoices")).isEqualTo(ORDERS + 2);
+            assertThat(statementsOf(node, 1)).isEqualTo(4 + 2);
+            // The relay may have taken the first rows before it waited for its connection.
+            assertThat(statementsOf(node, ORDERS)).isBetween(4 * ORDERS + 2, 4 * ORDERS + 4);
+            assertThat(tables.count("invoices")).isEqualTo(ORDERS + 2);
 
-                tables.execute("UPDATE MPREG_INBOX SET EXPIRES = 0");
-                STATEMENTS.set(0);
-                node.advance(Duration.ofSeconds(2));
-                assertThat(tables.count("MPREG_INBOX")).isZero();
-                assertThat(STATEMENTS.get())
-                        .as("purge, searches and monitor")
-                        .isLessThan(ORDERS / 10);
-            }
+            tables.execute("UPDATE MPREG_INBOX SET EXPIRES = 0");
+            STATEMENTS.set(0);
+            node.advance(Duration.ofSeconds(2));
+            assertThat(tables.count("MPREG_INBOX")).isZero();
+            assertThat(STATEMENTS.get()).as("purge, searches and monitor").isLessThan(ORDERS / 10);
         }
     }
 }

@@ -3,7 +3,6 @@ package io.mpreg.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.agroal.api.AgroalDataSource;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregRefusalException;
@@ -25,7 +24,6 @@ import io.mpreg.api.workflow.Decision;
 import io.mpreg.api.workflow.Retry;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
-import io.mpreg.bench.server.DatabaseServer;
 import io.mpreg.test.TestCluster;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -36,7 +34,6 @@ import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -52,25 +49,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Steps with an outbox in PostgreSQL. None of them is idempotent or has {@code @Transactional}. */
-@Tag("external")
-class KitStepsTest {
+class KitStepsTest extends PostgresFixture {
 
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final Command PAY = Command.of("pay", "pay", "c1");
 
-    private static DatabaseServer database;
-    private static Tables tables;
-    private static AgroalDataSource pool;
     private static final AtomicReference<KitStepsTest> CURRENT = new AtomicReference<>();
 
     private final AtomicInteger tries = new AtomicInteger();
@@ -159,22 +149,6 @@ class KitStepsTest {
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
-    }
-
-    @BeforeAll
-    static void startDatabase() throws Exception {
-        database =
-                DatabaseServer.start(
-                        "postgresql", Path.of("../..").toAbsolutePath(), KitLedgerTest.freePort());
-        tables = new Tables(database.database());
-        pool = KitSite.pool(database.database());
-    }
-
-    @AfterAll
-    static void stopDatabase() throws Exception {
-        pool.close();
-        tables.close();
-        database.close();
     }
 
     @BeforeEach

@@ -2,7 +2,6 @@ package io.mpreg.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agroal.api.AgroalDataSource;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
@@ -14,7 +13,6 @@ import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SharedSubscription;
 import io.mpreg.api.topic.SubscriptionOptions;
-import io.mpreg.bench.server.DatabaseServer;
 import io.mpreg.ledger.app.Kind;
 import io.mpreg.test.ClusterNode;
 import io.mpreg.test.TestCluster;
@@ -26,7 +24,6 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -36,9 +33,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -46,11 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A queue without replicas loses its node between a method's commit and the acknowledgement. It
  * starts empty elsewhere, and the merge of its old part brings the message a second time.
  */
-@Tag("external")
-class SingleCopiesTest {
-    private static DatabaseServer database;
-    private static Tables tables;
-    private static AgroalDataSource pool;
+class SingleCopiesTest extends PostgresFixture {
     private static volatile CountDownLatch killed;
 
     @ApplicationScoped
@@ -104,22 +94,6 @@ class SingleCopiesTest {
                 throws InterruptedException {
             killed.await();
         }
-    }
-
-    @BeforeAll
-    static void startDatabase() throws Exception {
-        database =
-                DatabaseServer.start(
-                        "postgresql", Path.of("../..").toAbsolutePath(), KitLedgerTest.freePort());
-        tables = new Tables(database.database());
-        pool = KitSite.pool(database.database());
-    }
-
-    @AfterAll
-    static void stopDatabase() throws Exception {
-        pool.close();
-        tables.close();
-        database.close();
     }
 
     @ParameterizedTest
