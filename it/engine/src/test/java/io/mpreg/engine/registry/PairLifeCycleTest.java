@@ -273,7 +273,6 @@ class PairLifeCycleTest {
     @ParameterizedTest
     @ValueSource(strings = {"in the key", "at the creation", "later", "by a second creation"})
     void aNumberOfReplicasStillNeedsItsMajority(String asked) {
-
         three(asked.equals("in the key") ? "orders=3, #=auto" : "auto");
         if (asked.equals("at the creation")) {
             lab.at("a").delete(QUEUE);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,9 +41,13 @@ class ForgottenRowsTest {
     }
 
     private DeferredOperation row(int value) {
+        return row(QueueMessage.of(value));
+    }
+
+    private DeferredOperation row(QueueMessage message) {
         Instant now = Instant.ofEpochMilli(lab.platform("c").clock().millis());
         return new DeferredOperations(Codecs.plain(), Clock.fixed(now, ZoneOffset.UTC))
-                .send("q", QueueMessage.of(value));
+                .send("q", message);
     }
 
     private Map<Ulid, MpregException> deliver(DeferredOperation... rows) {
@@ -64,5 +69,15 @@ class ForgottenRowsTest {
 
         assertThat(deliver(forgotten, row(2))).isEmpty();
         assertThat(lab.waiting("a", "q")).containsExactly(0, 1, 2);
+    }
+
+    @Test
+    void twoRowsWithOneMessageIdAreTwoMessages() {
+        QueueMessage named = QueueMessage.of(1).messageId(row(0).id());
+
+        assertThat(deliver(row(named))).isEmpty();
+        assertThat(deliver(row(named))).isEmpty();
+
+        assertThat(lab.waiting("a", "q")).containsExactly(1, 1);
     }
 }

@@ -11,6 +11,7 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.codec.Compatibility;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.Dedupe;
+import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
@@ -28,6 +29,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.queue.spi.client.PublicationProgress;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.wire.transaction.RowDelivery;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -349,7 +351,7 @@ class PreparedTransactionTest {
         DeferredOperation row =
                 node.deferred.publish(
                         Publication.on("t").payload("1").guarantee(Guarantee.AT_LEAST_ONCE));
-        assertThat(failing.deliver(List.of(row))).hasSize(1);
+        assertThat(failing.deliver(List.of(row)).get(row.id())).matches(RowDelivery::isUncertain);
         node.client.queues().send("forces-the-journal", "0");
         node.restart();
         List<String> heard = new ArrayList<>();
@@ -364,6 +366,26 @@ class PreparedTransactionTest {
         node.settle();
         assertThat(heard).isEmpty();
         assertThat(names.stream().map(node::waiting)).containsExactly(List.of("1"), List.of());
+    }
+
+    @Test
+    void aRowThat040HasGivenToItsQueuesStillReachesTheNames() {
+        bind("a");
+        SubscriptionSpec name = SubscriptionSpec.of("orders.*").durable("n").persistent(true);
+        node.client.topics().subscribe(name, String.class, message -> {}).close();
+        DeferredOperation row =
+                node.deferred.publish(
+                        Publication.on("orders.new")
+                                .payload("1")
+                                .guarantee(Guarantee.AT_LEAST_ONCE));
+        byte[] firstPhase = TransactionNotes.delivered("application shop", List.of(row.id()));
+        node.node.queues().deferred().putNotes(List.of(firstPhase), Durability.DISK);
+        node.restart();
+
+        assertThat(node.transactions.deliver(List.of(row))).isEmpty();
+
+        assertThat(node.client.queues().list().stream().sorted().map(node::waiting))
+                .containsExactly(List.of(), List.of("1"));
     }
 
     @Test

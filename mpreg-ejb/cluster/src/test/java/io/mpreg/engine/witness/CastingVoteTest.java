@@ -157,7 +157,6 @@ class CastingVoteTest {
     void aSeatNeedsBothKeys() {
         pair.seat = 0;
         pair.start();
-
         assertThat(a.vote.allowsSeat()).isTrue();
         b.keyed = false;
         start(b);

@@ -32,13 +32,11 @@ public class OwnerSteps extends SimulatedNodes {
             Map.of("mpreg.node.cluster", "lab", "mpreg.monitor.capacity", "2000");
 
     public OwnerSteps(long seed, String... keys) {
-
         super(
                 seed,
                 ConfigKeys.with(KEYS, keys),
                 new NodeDisks(NodeDisks.Queues.HEAP, 1 << 20, seed));
         clockOffset("b", Duration.ofHours(1));
-
         start("a", "b", "c");
     }
 

@@ -8,6 +8,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregRefusalException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
@@ -24,6 +25,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.node.NodeDisks;
 import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.registry.RegistrySteps;
+import io.mpreg.engine.rpc.spi.SavedRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -367,6 +369,71 @@ class FunctionQueueTest {
             }
             nodes.pass(15_000);
             assertThat(got).hasSize(60).isSorted();
+        }
+    }
+
+    /** Restores a call by topic of the user ann, as a cluster with 0.4.0 has stored it. */
+    private static void restoreCallOf040(RegistrySteps nodes) {
+        String id = "01KDVH35Q62G63ET9ZV8V1MNGW-e8375d7c-d983-3fcb-b956-da5937050ffc";
+        String stored =
+                """
+                {"commands":[{"name":"call","function":"bill","args":[1]}],"requestId":"%s","correlationId":"c1",
+                "headers":{"mpreg.chain":"first orders bill"},"deadline":"2026-01-01T00:02:00.102Z",
+                "digest":"cc755b5343b0a8d065269ed2877fbded60a695d5fbfa404b826ab69bc49a8c83","since":1767225600102,
+                "caller":{"application":"shop","principal":"ann","roles":["mpreg-client"],"origin":"LOCAL","baseName":"shop"},
+                "publish":{"topic":"billed","guarantee":"AT_LEAST_ONCE","messageId":"01KDVH35Q62G6BBDG4RZ6Q5HFQ",
+                "caller":{"application":"shop","principal":"","roles":[],"origin":"LOCAL","baseName":"shop"},
+                "headers":{"mpreg.chain":"first orders bill"}}}\
+                """
+                        .formatted(id);
+        SavedRequest saved =
+                new SavedRequest(id, false, List.of(SavedRequest.Part.of(Payload.json(stored))));
+        nodes.await(nodes.node("a").rpc().backups().restore(saved));
+    }
+
+    @Test
+    void aCallThatWasStoredAsAWorkflowIsRetriedAsItsPublisherMadeIt() {
+        try (RegistrySteps nodes = new RegistrySteps(1).form("a", "b", "c")) {
+            List<Integer> results = new ArrayList<>();
+            nodes.application("b")
+                    .topics()
+                    .subscribe("billed", Integer.class, one -> results.add(one.body()));
+            newest(nodes, "a").register(BILL.publishTo("billed"), this::failOnce);
+
+            restoreCallOf040(nodes);
+            nodes.pass(15_000);
+
+            assertThat(results).containsExactly(7);
+            assertThat(tries)
+                    .hasSize(2)
+                    .allSatisfy(
+                            call -> {
+                                assertThat(call.<Integer>arg(0, Integer.class)).isOne();
+                                assertThat(call.principal()).contains("ann");
+                                assertThat(call.roles()).containsExactly("mpreg-client");
+                                assertThat(call.correlationId()).isEqualTo("c1");
+                                assertThat(call.headers().get(Headers.CHAIN))
+                                        .contains("first mpreg.durable.function bill");
+                            });
+        }
+    }
+
+    @Test
+    void suchACallKeepsItsTimeToLive() {
+        try (RegistrySteps nodes = new RegistrySteps(1).form("a", "b", "c")) {
+            newest(nodes, "a")
+                    .register(
+                            BILL,
+                            call -> {
+                                tries.add(call);
+                                throw new IllegalStateException("no printer");
+                            });
+
+            restoreCallOf040(nodes);
+            nodes.pass(130_000);
+
+            assertThat(tries).isNotEmpty();
+            assertThat(nodes.at("a").info(QUEUE).orElseThrow().stats().expired()).isOne();
         }
     }
 }

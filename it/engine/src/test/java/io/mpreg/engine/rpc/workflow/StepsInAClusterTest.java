@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.workflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Payload;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.edition.Edition;
@@ -11,6 +12,8 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.history.Fact;
+import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.spi.SavedRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -212,5 +215,27 @@ class StepsInAClusterTest extends ClusterFixture {
                                 .apply(new SavedRequest.Query(Caller.NODE, "")))
                 .requests()
                 .get(0);
+    }
+
+    @Test
+    void aWorkflowInTheFormatOf040StoresItsLaterStarts() {
+        start();
+        String stored =
+                """
+                {"commands":[{"name":"pay","function":"pay"}],"requestId":"w","correlationId":"w","digest":"d",
+                "since":%d,"caller":{"application":"test","principal":"","roles":[],"origin":"LOCAL"}}\
+                """
+                        .formatted(lab.platform("a").clock().millis());
+        SavedRequest old =
+                new SavedRequest("w", false, List.of(SavedRequest.Part.of(Payload.json(stored))));
+        lab.await(lab.node("a").rpc().backups().restore(old));
+        lab.pass(1_000);
+
+        provide("a");
+        lab.pass(5_000);
+
+        assertThat(tries).containsExactly("a");
+        assertThat(saved().records().stream().skip(1))
+                .anyMatch(part -> FactRecord.decode(part.payload()).fact() instanceof Fact.Start);
     }
 }
