@@ -185,8 +185,11 @@ class ActivationTest {
         MessageDrivenBeans.watch(application);
         NodeRegistry.withdraw(node.node());
         spec.setDestinationType("Topic");
-        adapter.endpointActivation(bean, spec);
-        Reference.reachabilityFence(application);
+        try {
+            adapter.endpointActivation(bean, spec);
+        } finally {
+            Reference.reachabilityFence(application);
+        }
         MessageDrivenBeans.Activated activated = seen.get(0);
         assertThat(activated.destination()).isEqualTo("orders");
         assertThat(activated.answered()).isNotDone();
