@@ -76,7 +76,11 @@ public final class EntitySearch {
             for (Field field : layout.references) {
                 reach.accept(read(field, next));
             }
-            elements(next).forEach(reach);
+            try {
+                elements(next).forEach(reach);
+            } catch (RuntimeException unreadable) {
+                // Another thread changes it, or it wraps a lazy one. The codec may never read it.
+            }
         }
         return found;
     }

@@ -11,6 +11,7 @@ import jakarta.persistence.MappedSuperclass;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,6 +105,14 @@ public class PayloadTemplateTest {
         IntStream.range(0, 300).forEach(n -> ((Stored) orders.get(n)).id = 5_000_000_000L + n);
 
         assertThat(template.filled()).contains(codec.encode(value));
+    }
+
+    @Test
+    void aCollectionThatCannotBeReadIsPassedOver() {
+        List<Object> changed = new ArrayList<>(List.of(1));
+        List<Object> stale = changed.subList(0, 1);
+        changed.add(2);
+        assertThat(search.unassignedIn(List.of(stale, new Order()))).hasSize(1);
     }
 
     @Test
