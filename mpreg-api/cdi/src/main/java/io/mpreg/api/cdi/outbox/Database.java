@@ -42,6 +42,7 @@ final class Database {
             new AtomicReference<>();
     private volatile @Nullable DataSource found;
     private volatile Dialect dialect = Dialect.OTHER;
+    private volatile Substring substring = Substring.SHORT;
     private volatile boolean outsideJta;
     private volatile boolean checked;
     private volatile boolean embedded;
@@ -104,6 +105,11 @@ final class Database {
 
     Dialect dialect() {
         return dialect;
+    }
+
+    /** Returns the expression for some characters of a column, of which the first is 1. */
+    String part(String column, int first, int length) {
+        return substring.of(column, first, length);
     }
 
     /**
@@ -333,6 +339,7 @@ final class Database {
                     connection,
                     "MPREG_OUTBOX",
                     "SEQ, ID, APPLICATION, ORIGIN, DESTINATION, CREATED, ATTEMPTS, REFUSAL, CALLER, BODY");
+            substring = Substring.of(connection, dialect);
             ensure(connection, "MPREG_INBOX", "ID, RECEIVER, EXPIRES");
             if (failures.ofSteps()) {
                 ensure(connection, "MPREG_STEP", StepTable.COLUMNS);

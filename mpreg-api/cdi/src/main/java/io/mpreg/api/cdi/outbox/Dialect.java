@@ -78,16 +78,6 @@ enum Dialect {
         };
     }
 
-    /** Returns the expression for some characters of a column, of which the first is 1. */
-    String part(String column, int first, int length) {
-        return switch (this) {
-            case H2, POSTGRESQL, MYSQL, DERBY, ORACLE, DB2 ->
-                    "SUBSTR(" + column + ", " + first + ", " + length + ")";
-            case SQL_SERVER -> "SUBSTRING(" + column + ", " + first + ", " + length + ")";
-            case OTHER -> "SUBSTRING(" + column + " FROM " + first + " FOR " + length + ")";
-        };
-    }
-
     /** Returns the start of a condition by which a commit does not wait for the disk, if any. */
     String unforced() {
         return this == POSTGRESQL

@@ -122,7 +122,7 @@ final class OtherWriters {
         String application = parts.table().owner().application();
         return database.single(
                 connection -> {
-                    String writer = database.dialect().part("ORIGIN", 1, RowOrigin.WRITER_LENGTH);
+                    String writer = database.part("ORIGIN", 1, RowOrigin.WRITER_LENGTH);
                     Sql query =
                             new Sql(
                                     database.dialect(),

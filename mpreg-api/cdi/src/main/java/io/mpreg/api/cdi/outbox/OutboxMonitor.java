@@ -190,7 +190,7 @@ final class OutboxMonitor implements MonitorLoop.Source {
     private void count(Connection connection, boolean refused, Map<String, Origin> into)
             throws SQLException {
         List<Object> values = new ArrayList<>();
-        String writer = database.dialect().part("ORIGIN", 1, RowOrigin.WRITER_LENGTH);
+        String writer = database.part("ORIGIN", 1, RowOrigin.WRITER_LENGTH);
         String sql = "SELECT MIN(ORIGIN), COUNT(*), MIN(ID)" + own(refused, values);
         try (PreparedStatement query =
                 connection.prepareStatement(sql + " GROUP BY " + writer + " ORDER BY 1")) {

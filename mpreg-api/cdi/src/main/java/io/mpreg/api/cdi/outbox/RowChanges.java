@@ -31,6 +31,12 @@ record RowChanges(Dialect dialect) {
         change(connection, rows, () -> update("ATTEMPTS = 1 WHERE ATTEMPTS = 0 AND "));
     }
 
+    /** Sets the time from which a relay of 0.5.0 counts the age of rows. */
+    int renew(Connection connection, List<Head> rows, long time) throws SQLException {
+        change(connection, rows, () -> update("CREATED = ? WHERE " + dialect.unforced(), time));
+        return rows.size();
+    }
+
     /** Stores a choice of a queue, unless another relay has changed it since it was read. */
     void choose(Connection connection, List<Head> rows, long before, long choice)
             throws SQLException {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * The transfer of one writer's rows to the node, a batch at a time. It reads a batch under its
@@ -172,6 +173,7 @@ final class WriterRelay {
         if (!takeClaim(now)) {
             return false;
         }
+        keepFromOlderRelays(copies.stream().map(row -> row.head));
         List<OutboxRow> batch =
                 database.single(connection -> rows.present(connection, copies, claim::isUnchanged));
         behind = transfer(node, batch, now) < copies.size();
@@ -199,6 +201,7 @@ final class WriterRelay {
         for (Head head : heads) {
             restIsInMemory &= memory.remove(head.sequence());
         }
+        keepFromOlderRelays(heads.stream());
         List<OutboxRow> batch = database.single(open -> rows.read(open, heads, claim::isUnchanged));
         if (batch.stream().anyMatch(OutboxTable::lacksWorkflow)) {
             database.single(connection -> OutboxTable.nameWorkflows(connection, batch));
@@ -223,6 +226,16 @@ final class WriterRelay {
         if (caughtUp && due.hasRefused()) {
             long searched = parts.millis().getAsLong();
             nextSearch = searched + Math.min(MAX_REST_MS, 3 * (searched - began));
+        }
+    }
+
+    /* The reading that follows leaves out the rows that such a relay has taken before. */
+    private void keepFromOlderRelays(Stream<Head> heads) {
+        List<Head> exposed =
+                heads.filter(row -> parts.parking().isExposed(row.isOld(), row.created())).toList();
+        if (!exposed.isEmpty()) {
+            long time = parts.table().clock().millis();
+            database.single(open -> new RowChanges(database.dialect()).renew(open, exposed, time));
         }
     }
 
@@ -310,7 +323,9 @@ final class WriterRelay {
     private Map<Ulid, MpregException> send(
             Receiver node, List<OutboxRow> run, RowDelivery delivery) {
         try {
-            return node.relay(run.get(0).caller, delivery);
+            Map<Ulid, MpregException> answers = node.relay(run.get(0).caller, delivery);
+            parts.parking().ends();
+            return answers;
         } catch (MpregException e) {
             long now = parts.millis().getAsLong();
             if (parts.parking().beginsWith(e, now)) {

@@ -67,8 +67,8 @@ record WriterRows(Database database, Supplier<List<String>> application, String 
         int colon = RowOrigin.OWNER_LENGTH + 1;
         return related(new Sql(dialect, "SELECT MIN(SEQ), ORIGIN, DESTINATION FROM MPREG_OUTBOX"))
                 .add(" AND SEQ < ? AND (", sequence)
-                .add(dialect.part("ORIGIN", colon, 1) + " <> ':' OR ")
-                .in(dialect.part("ORIGIN", colon, RowOrigin.KEY_LENGTH), keys)
+                .add(database.part("ORIGIN", colon, 1) + " <> ':' OR ")
+                .in(database.part("ORIGIN", colon, RowOrigin.KEY_LENGTH), keys)
                 .add(") GROUP BY ORIGIN, DESTINATION ORDER BY 1")
                 .list(
                         connection,
@@ -79,7 +79,7 @@ record WriterRows(Database database, Supplier<List<String>> application, String 
     /** Returns one batch of the old rows of related writers, for some destinations. */
     List<Head> oldBefore(Connection connection, long sequence, Collection<String> destinations)
             throws SQLException {
-        String colon = database.dialect().part("ORIGIN", RowOrigin.OWNER_LENGTH + 1, 1);
+        String colon = database.part("ORIGIN", RowOrigin.OWNER_LENGTH + 1, 1);
         Sql query =
                 related(selectHeads())
                         .add(" AND SEQ < ? AND " + colon + " <> ':'", sequence)
@@ -174,11 +174,11 @@ record WriterRows(Database database, Supplier<List<String>> application, String 
                 long bytes = 0;
                 while (bytes < OutboxTable.BATCH_BYTES && result.next()) {
                     Head head = Objects.requireNonNull(batch.get(result.getLong(1)));
-                    if (head.id().equals(result.getString(2))) {
-                        int choice = Math.min(0, result.getInt(3));
-                        String caller = result.getString(4);
+                    if (isSame(head, result)) {
+                        int choice = Math.min(0, result.getInt(4));
+                        String caller = result.getString(5);
                         // Oracle gives null for an empty value.
-                        byte[] body = Objects.requireNonNullElse(result.getBytes(5), new byte[0]);
+                        byte[] body = Objects.requireNonNullElse(result.getBytes(6), new byte[0]);
                         OutboxRow row = new OutboxRow(head, OutboxTable.readCaller(caller), body);
                         row.choice = choice;
                         rows.add(row);
@@ -197,13 +197,12 @@ record WriterRows(Database database, Supplier<List<String>> application, String 
         copies.forEach(row -> batch.put(row.head.sequence(), row));
         List<OutboxRow> rows = new ArrayList<>(copies.size());
         try (PreparedStatement query =
-                        byKey(", ORIGIN", batch.keySet(), condition).prepare(connection, "");
+                        byKey("", batch.keySet(), condition).prepare(connection, "");
                 ResultSet result = query.executeQuery()) {
             while (result.next()) {
                 OutboxRow row = Objects.requireNonNull(batch.get(result.getLong(1)));
-                if (row.head.id().equals(result.getString(2))
-                        && row.head.origin().equals(result.getString(4))) {
-                    row.choice = Math.min(0, result.getInt(3));
+                if (isSame(row.head, result)) {
+                    row.choice = Math.min(0, result.getInt(4));
                     rows.add(row);
                 }
             }
@@ -211,9 +210,13 @@ record WriterRows(Database database, Supplier<List<String>> application, String 
         return rows;
     }
 
+    private static boolean isSame(Head head, ResultSet row) throws SQLException {
+        return head.id().equals(row.getString(2)) && head.origin().equals(row.getString(3));
+    }
+
     private Sql byKey(String columns, Set<Long> sequences, Consumer<Sql> condition) {
         Sql query =
-                new Sql(database.dialect(), "SELECT SEQ, ID, ATTEMPTS" + columns)
+                new Sql(database.dialect(), "SELECT SEQ, ID, ORIGIN, ATTEMPTS" + columns)
                         .in(" FROM MPREG_OUTBOX WHERE REFUSAL IS NULL AND SEQ", sequences);
         condition.accept(query);
         return query.add(" ORDER BY SEQ");

@@ -327,6 +327,48 @@ class TakeoverTest extends OutboxFixture {
     }
 
     @Test
+    void aRelayOf050FindsNoRowThatIsOnItsWayWithAStamp() {
+        write(there, "q", 1);
+        now.addAndGet(PAST_TAKEOVER_MS);
+        Sql takeoverOf050 =
+                new Sql(
+                        database.dialect(),
+                        "SELECT SEQ FROM MPREG_OUTBOX WHERE CREATED < ?",
+                        now.get() - 60_000);
+        List<Long> taken = new ArrayList<>();
+
+        drain(
+                relayThere,
+                stamped(
+                        delivery -> {
+                            taken.addAll(
+                                    database.single(
+                                            open ->
+                                                    takeoverOf050.list(
+                                                            open, 9, row -> row.getLong(1))));
+                            return Map.of();
+                        }));
+
+        assertThat(deliveries).hasSize(1);
+        assertThat(taken).isEmpty();
+    }
+
+    @Test
+    void beside050TheRowsOfADeadServerFollowAfterAMinute() {
+        Node older =
+                stamped(
+                        any -> {
+                            throw RowDelivery.unsupported();
+                        });
+        write(there, "q", 1);
+        for (int second = 0; second < 70; second++) {
+            now.addAndGet(1000);
+            drain(relay, older);
+        }
+        assertThat(node.delivered).containsExactly("q 1");
+    }
+
+    @Test
     void aRowThatANodeHasParkedBeside050StaysWithItsServerAfterTheUpgrade() {
         Node parks = refusing(ErrorCode.UNAVAILABLE, Map.of("uncertain", true));
         Node older =

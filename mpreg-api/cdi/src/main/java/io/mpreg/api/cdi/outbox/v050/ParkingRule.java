@@ -90,6 +90,20 @@ public final class ParkingRule {
         return older;
     }
 
+    /** Notes that the node has taken a stamp. */
+    public void ends() {
+        appliesUntil = Long.MIN_VALUE;
+    }
+
+    /**
+     * Returns whether a row needs a new {@code CREATED} before it goes with a stamp. It has no lock
+     * then, and a relay of 0.5.0 takes any row that is old enough. While the node takes no stamps,
+     * rows must age.
+     */
+    public boolean isExposed(boolean old, long created) {
+        return !old && appliesUntil == Long.MIN_VALUE && created < clock.millis() - takeoverMs / 2;
+    }
+
     /** Returns whether another server's row is old enough, by its {@code CREATED}. */
     public boolean mayTakeOver(long created, long now) {
         return now >= takeoverFrom && created < clock.millis() - takeoverMs;
