@@ -47,7 +47,7 @@ class CancelBehindStartTest extends RestFixture {
     }
 
     private void report() {
-        node.backlog(new OutboxBacklog("shop", 0, List.of(), false, true));
+        node.backlog(new OutboxBacklog("shop", 0, List.of(), false, true, false));
         ScriptedOutbox.poll(node, "shop", rows);
         pass(1_000);
     }

@@ -13,9 +13,15 @@ import java.util.concurrent.CompletionStage;
  * @param rows the oldest row of each destination, oldest first. A full list may lack younger ones
  * @param last whether this instance of the application is stopping
  * @param searches whether this instance polls for an {@link OutboxSearch}, as from 0.6.0
+ * @param cancels whether its cancellations join transactions, and so may be among the rows
  */
 public record OutboxBacklog(
-        String application, long ageMs, List<Row> rows, boolean last, boolean searches) {
+        String application,
+        long ageMs,
+        List<Row> rows,
+        boolean last,
+        boolean searches,
+        boolean cancels) {
 
     public static final int MAX_ROWS = 100;
 
@@ -56,13 +62,13 @@ public record OutboxBacklog(
     }
 
     public OutboxBacklog(String application, long ageMs, List<Row> rows, boolean last) {
-        this(application, ageMs, rows, last, false);
+        this(application, ageMs, rows, last, false, false);
     }
 
     /** Returns this backlog as it is some time later. */
     public OutboxBacklog olderBy(long millis) {
         return new OutboxBacklog(
-                application, Math.min(MAX_AGE_MS, ageMs + millis), rows, last, searches);
+                application, Math.min(MAX_AGE_MS, ageMs + millis), rows, last, searches, cancels);
     }
 
     private static void check(String field, String name, long ageMs) {

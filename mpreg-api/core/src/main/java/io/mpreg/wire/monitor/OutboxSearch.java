@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node's question to an outbox: which of some waits could one of its rows end? A node asks about
- * overdue waits if the list of an {@link OutboxBacklog} is too short to tell, and about the start
- * of an unknown workflow that is to be cancelled.
+ * A node's question to an outbox: which of some waits could one of its rows end? They are either
+ * all overdue ones, for which the last {@link OutboxBacklog} is too old or too short, or all those
+ * of cancellations for their starts.
  */
 public record OutboxSearch(String id, List<Wait> waits) {
 

@@ -1,6 +1,7 @@
 package io.mpreg.engine.declaration;
 
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.BodyCodec;
@@ -58,6 +59,7 @@ public final class ApplicationOutboxes {
      * The outbox of one application and user.
      *
      * @param stopped whether the application has stopped in order, without a backlog
+     * @param cancels whether its rows may cancel workflows
      * @param backlogs the latest one, and those of running instances, by the node that got each;
      *     none if no member has any
      * @param silenceMs the age of the latest backlog; without one, the time since this node has
@@ -67,12 +69,27 @@ public final class ApplicationOutboxes {
             String key,
             String application,
             boolean stopped,
+            boolean cancels,
             Map<String, OutboxBacklog> backlogs,
-            long silenceMs) {}
+            long silenceMs) {
 
-    private record Mark(String application, boolean stopped) {
-        static Mark of(OutboxBacklog backlog) {
-            return new Mark(backlog.application(), backlog.last() && backlog.rows().isEmpty());
+        /** Returns the nodes at which a running instance answers searches. */
+        public List<String> searchers() {
+            return backlogs.entrySet().stream()
+                    .filter(report -> isLive(report.getValue()) && report.getValue().searches())
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+    }
+
+    private record Mark(String application, boolean stopped, boolean cancels) {
+        /* The rows of an instance outlast it, and another one may have an older edition. */
+        static Mark of(OutboxBacklog backlog, @Nullable Mark before) {
+            boolean stopped = backlog.last() && backlog.rows().isEmpty();
+            return new Mark(
+                    backlog.application(),
+                    stopped,
+                    !stopped && (backlog.cancels() || (before != null && before.cancels)));
         }
     }
 
@@ -159,7 +176,7 @@ public final class ApplicationOutboxes {
         if (kept.put(key, new Kept(backlog, uptimeMs())) == null) {
             survey = null;
         }
-        Mark mark = Mark.of(backlog);
+        Mark mark = Mark.of(backlog, marks.get(key));
         if (!mark.equals(marks.get(key))) {
             store(key, Optional.of(mark));
         }
@@ -178,10 +195,22 @@ public final class ApplicationOutboxes {
     }
 
     /**
-     * Asks the instance of an outbox that reports to a node, and yields false if it has no row for
-     * a wait. Never fails.
+     * Asks the running instances of an outbox, and yields false as soon as one has found no row for
+     * a wait. They share their table. Never fails.
      */
-    public CompletableFuture<Boolean> mayHaveRow(String key, String node, OutboxSearch.Wait wait) {
+    public CompletableFuture<Boolean> mayHaveRow(Outbox outbox, OutboxSearch.Wait wait) {
+        CompletableFuture<Boolean> found = new CompletableFuture<>();
+        var unused =
+                Futures.forAll(
+                                outbox.searchers(),
+                                node ->
+                                        mayHaveRow(outbox.key, node, wait)
+                                                .thenApply(held -> held || found.complete(false)))
+                        .thenRun(() -> found.complete(true));
+        return found;
+    }
+
+    private CompletableFuture<Boolean> mayHaveRow(String key, String node, OutboxSearch.Wait wait) {
         Optional<Member> member =
                 node.equals(questions.self().node())
                         ? Optional.of(questions.self())
@@ -210,6 +239,13 @@ public final class ApplicationOutboxes {
                             .thenCompose(value -> registry.maintain(KIND, key, present -> value))
                             .whenComplete((update, failure) -> changing.remove(key));
         }
+    }
+
+    /** Returns whether the rows of any outbox may cancel workflows. */
+    public boolean mayCancel() {
+        return marks.values().stream().anyMatch(Mark::cancels)
+                || kept.values().stream()
+                        .anyMatch(one -> one.backlog.cancels() && !one.backlog.last());
     }
 
     public boolean isEmpty() {
@@ -256,7 +292,7 @@ public final class ApplicationOutboxes {
                     backlogs.values()
                             .removeIf(
                                     one -> one.ageMs() > latest.ageMs() && one.ageMs() >= LIVE_MS);
-                    known.putIfAbsent(key, Mark.of(latest));
+                    known.putIfAbsent(key, Mark.of(latest, null));
                 });
         List<Outbox> all = new ArrayList<>();
         known.forEach(
@@ -268,6 +304,9 @@ public final class ApplicationOutboxes {
                                     key,
                                     mark.application,
                                     mark.stopped && !runs,
+                                    mark.cancels
+                                            || backlogs.values().stream()
+                                                    .anyMatch(OutboxBacklog::cancels),
                                     backlogs,
                                     silenceMs(key, backlogs)));
                 });

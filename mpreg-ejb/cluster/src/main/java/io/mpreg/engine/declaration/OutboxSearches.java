@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -23,17 +24,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * The searches of outboxes for the rows of waits. The node of the waits gathers the overdue ones,
- * and asks the member to which the outbox reports. That member hands the search over in its reply
- * to the outbox's poll, and the next poll has the result. A search without a result counts as a
- * find.
+ * The searches of outboxes for the rows of waits. The node of the waits asks the member to which
+ * the outbox reports, and gathers further ones until that has answered. The member hands the search
+ * over in its reply to the outbox's poll, and the next poll has the result. A search without a
+ * result counts as a find.
  *
  * <p><b>Threads.</b> Thread-safe; no method blocks.
  */
 final class OutboxSearches {
-
-    /** The time for which waits are gathered, because each search reads the whole table. */
-    private static final Duration GATHERING = Duration.ofMillis(500);
 
     /** The time for an outbox's result, which covers two of its reports. */
     private static final Duration PATIENCE = Duration.ofSeconds(12);
@@ -50,7 +48,7 @@ final class OutboxSearches {
 
     private record Request(String key, List<Wait> waits) {}
 
-    private record Target(Member member, String key) {}
+    private record Target(Member member, String key, boolean starts) {}
 
     private record Gathered(Wait overdue, long at, CompletableFuture<Boolean> held) {}
 
@@ -62,7 +60,7 @@ final class OutboxSearches {
 
     // Guarded by this.
 
-    /** The waits that have yet to be sent. Each overdue wait asks once at a time. */
+    /** For each search under way, the waits of the next. Each wait asks once at a time. */
     private final Map<Target, List<Gathered>> gathered = new HashMap<>();
 
     /** The searches for the outboxes that report to this member, by id and oldest first. */
@@ -80,32 +78,29 @@ final class OutboxSearches {
 
     /** Yields false if the outbox that reports to a member has no row for a wait. Never fails. */
     CompletableFuture<Boolean> mayHaveRow(Member member, String key, Wait wait) {
-        Target target = new Target(member, key);
+        Target target = new Target(member, key, wait.start().isPresent());
         Gathered one = new Gathered(wait, uptimeMs.getAsLong(), new CompletableFuture<>());
-        if (wait.start().isPresent()) {
+        if (!joinsNext(target, one)) {
             ask(target, List.of(one));
-        } else {
-            gather(target, one);
         }
         return one.held;
     }
 
-    private synchronized void gather(Target target, Gathered one) {
-        if (!gathered.containsKey(target)) {
-            timers.schedule(GATHERING, () -> send(target));
-        }
-        gathered.computeIfAbsent(target, any -> new ArrayList<>()).add(one);
+    /** Returns false if no search is under way, so that the caller must begin one. */
+    private synchronized boolean joinsNext(Target target, Gathered one) {
+        List<Gathered> next = gathered.putIfAbsent(target, new ArrayList<>());
+        return next != null && next.add(one);
     }
 
-    private void send(Target target) {
-        List<Gathered> all;
-        synchronized (this) {
-            all = gathered.getOrDefault(target, List.of());
+    private synchronized List<Gathered> takeNext(Target target) {
+        List<Gathered> all = Objects.requireNonNull(gathered.get(target));
+        if (all.isEmpty()) {
             gathered.remove(target);
         }
-        for (int from = 0; from < all.size(); from += OutboxSearch.MAX_WAITS) {
-            ask(target, all.subList(from, Math.min(all.size(), from + OutboxSearch.MAX_WAITS)));
-        }
+        List<Gathered> first = all.subList(0, Math.min(all.size(), OutboxSearch.MAX_WAITS));
+        List<Gathered> taken = List.copyOf(first);
+        first.clear();
+        return taken;
     }
 
     private void ask(Target target, List<Gathered> some) {
@@ -116,8 +111,12 @@ final class OutboxSearches {
                         .thenApply(result -> Set.copyOf(result.held()))
                         .whenCompleteAsync(
                                 (held, failure) -> {
+                                    List<Gathered> next = takeNext(target);
                                     for (int i = 0; i < some.size(); i++) {
                                         some.get(i).held.complete(held == null || held.contains(i));
+                                    }
+                                    if (!next.isEmpty()) {
+                                        ask(target, next);
                                     }
                                 },
                                 questions.workers());

@@ -9,8 +9,8 @@ import io.mpreg.wire.monitor.OutboxSearch;
 import io.mpreg.wire.monitor.OutboxSearch.Wait;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -100,33 +100,18 @@ public final class UnarrivedStarts {
 
     private CompletableFuture<Boolean> mayHave(
             Outbox outbox, String workflow, Duration maxSilence) {
-        Map<String, OutboxBacklog> backlogs = outbox.backlogs();
-        if (backlogs.values().stream().noneMatch(ApplicationOutboxes::isLive)) {
-            boolean complete =
-                    !backlogs.isEmpty()
-                            && backlogs.values().stream()
-                                    .allMatch(one -> isComplete(one) && !lists(one, workflow));
-            return CompletableFuture.completedFuture(
-                    !complete && outbox.silenceMs() < maxSilence.toMillis());
+        if (!outbox.searchers().isEmpty()) {
+            return outboxes.mayHaveRow(outbox, Wait.forStart(workflow));
         }
-        CompletableFuture<Boolean> found = CompletableFuture.completedFuture(false);
-        for (Map.Entry<String, OutboxBacklog> report : backlogs.entrySet()) {
-            OutboxBacklog backlog = report.getValue();
-            if (ApplicationOutboxes.isLive(backlog)) {
-                // With an older API jar, each cancellation would have to wait for the next report.
-                found =
-                        found.thenCombine(
-                                backlog.searches()
-                                        ? outboxes.mayHaveRow(
-                                                outbox.key(),
-                                                report.getKey(),
-                                                Wait.forStart(workflow))
-                                        : CompletableFuture.completedFuture(
-                                                lists(backlog, workflow)),
-                                Boolean::logicalOr);
-            }
-        }
-        return found;
+        // With an older API jar, each cancellation would otherwise wait for the next report.
+        Collection<OutboxBacklog> backlogs = outbox.backlogs().values();
+        boolean known =
+                backlogs.stream().anyMatch(ApplicationOutboxes::isLive)
+                        || (!backlogs.isEmpty()
+                                && backlogs.stream().allMatch(UnarrivedStarts::isComplete));
+        boolean doubt = !known || backlogs.stream().anyMatch(one -> lists(one, workflow));
+        return CompletableFuture.completedFuture(
+                doubt && (outbox.silenceMs() < maxSilence.toMillis()));
     }
 
     private static boolean isComplete(OutboxBacklog backlog) {

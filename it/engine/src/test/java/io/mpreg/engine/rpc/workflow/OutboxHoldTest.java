@@ -96,7 +96,7 @@ class OutboxHoldTest extends ClusterFixture {
         }
         OutboxBacklog.Receiver node = (OutboxBacklog.Receiver) lab.application("a").monitor();
         for (int reports = 0; reports < 7; reports++) {
-            node.backlog(new OutboxBacklog("shop", 0, FULL, false, true));
+            node.backlog(new OutboxBacklog("shop", 0, FULL, false, true, false));
             ScriptedOutbox.poll(node, "shop", Set.of("CALL w7", "CALL w1199"));
             lab.pass(5_000);
         }

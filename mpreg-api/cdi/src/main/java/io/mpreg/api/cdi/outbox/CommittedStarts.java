@@ -9,9 +9,11 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -44,16 +46,7 @@ public final class CommittedStarts {
      */
     public boolean includes(String workflow) {
         try {
-            return CompletableFuture.supplyAsync(
-                            () ->
-                                    database.local(
-                                            connection ->
-                                                    search(
-                                                            connection,
-                                                            database.dialect(),
-                                                            table,
-                                                            workflow)),
-                            apart)
+            return CompletableFuture.supplyAsync(() -> search(workflow), apart)
                     .get(PATIENCE_S, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -63,37 +56,47 @@ public final class CommittedStarts {
         }
     }
 
-    /** Works like {@link #includes} on the calling thread. */
-    static boolean search(
-            Connection connection, Dialect dialect, OutboxTable table, String workflow)
+    private boolean search(String workflow) {
+        return !database.local(open -> among(open, database.dialect(), table, List.of(workflow)))
+                .isEmpty();
+    }
+
+    /** Returns those of some workflows that it {@link #includes}, on the calling thread. */
+    static Set<String> among(
+            Connection connection, Dialect dialect, OutboxTable table, List<String> workflows)
             throws SQLException {
-        List<Object> values = new ArrayList<>(List.of(OutboxTable.fitName("CALL " + workflow)));
-        String sql =
-                "SELECT BODY FROM MPREG_OUTBOX WHERE DESTINATION = ? AND REFUSAL IS NULL AND "
-                        + table.ofApplication(values)
-                        // Derby would wait for the rows that the caller's own transaction has
-                        // locked.
-                        + (dialect == Dialect.DERBY ? " WITH UR" : "");
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            OutboxTable.bind(query, values);
-            try (ResultSet result = query.executeQuery()) {
+        Set<String> started = new HashSet<>();
+        for (int from = 0; from < workflows.size(); from += OutboxTable.BATCH_ROWS) {
+            List<String> some =
+                    workflows.subList(
+                            from, Math.min(workflows.size(), from + OutboxTable.BATCH_ROWS));
+            Sql search =
+                    new Sql(dialect, "SELECT BODY FROM MPREG_OUTBOX WHERE REFUSAL IS NULL")
+                            .in(
+                                    " AND DESTINATION",
+                                    some.stream()
+                                            .map(id -> OutboxTable.fitName("CALL " + id))
+                                            .toList())
+                            .in(" AND APPLICATION", table.names().all());
+            // Derby would wait for the rows that the caller's own transaction has locked.
+            try (PreparedStatement query =
+                            search.prepare(connection, dialect == Dialect.DERBY ? " WITH UR" : "");
+                    ResultSet result = query.executeQuery()) {
                 while (result.next()) {
-                    if (starts(result.getBytes(1), workflow)) {
-                        return true;
-                    }
+                    target(result.getBytes(1)).filter(some::contains).ifPresent(started::add);
                 }
-                return false;
             }
         }
+        return started;
     }
 
     /* Signals and cancellations have the same destination, but ids of their own. */
-    private static boolean starts(byte[] body, String workflow) {
+    private static Optional<String> target(byte[] body) {
         try {
-            return DeferredOperation.fromBytes(body).target().equals(workflow);
+            return Optional.of(DeferredOperation.fromBytes(body).target());
         } catch (MpregRequestException damaged) {
             // The relay sets such a row aside.
-            return false;
+            return Optional.empty();
         }
     }
 

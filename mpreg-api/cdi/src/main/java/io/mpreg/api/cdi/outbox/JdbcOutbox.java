@@ -124,7 +124,12 @@ public final class JdbcOutbox {
                 node.monitor(
                         "outbox",
                         new OutboxMonitor(
-                                database, table, memory, searcher, node::connectedClient));
+                                database,
+                                table,
+                                memory,
+                                searcher,
+                                application.settings().edition(),
+                                node::connectedClient));
         this.nextPurge = threads.millis();
         this.startsUntil = nextPurge + Millis.of(settings.takeover());
         this.nextCount = nextPurge + HOUSEKEEPING_MS;

@@ -4,6 +4,8 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.monitor.MonitorReading;
 import io.mpreg.client.MonitorLoop;
 import io.mpreg.wire.monitor.MonitorReport.Retry;
@@ -40,6 +42,7 @@ final class OutboxMonitor implements MonitorLoop.Source {
     private final OutboxTable table;
     private final RowsInMemory memory;
     private final OutboxSearcher searcher;
+    private final Edition edition;
     private final Supplier<Optional<MpregClient>> node;
     private final ReentrantLock sending = new ReentrantLock();
     private volatile @Nullable OutboxState state;
@@ -55,12 +58,14 @@ final class OutboxMonitor implements MonitorLoop.Source {
             OutboxTable table,
             RowsInMemory memory,
             OutboxSearcher searcher,
+            Edition edition,
             Supplier<Optional<MpregClient>> node) {
         this.node = node;
         this.database = database;
         this.table = table;
         this.memory = memory;
         this.searcher = searcher;
+        this.edition = edition;
     }
 
     @Override
@@ -145,7 +150,8 @@ final class OutboxMonitor implements MonitorLoop.Source {
                 Math.max(0, table.clock().millis() - begun),
                 rows,
                 last,
-                true);
+                true,
+                edition.has(EditionOption.CANCEL_JOINS));
     }
 
     /** Clears the refusal of some rows, or of all, in their order and a batch at a time. */

@@ -9,8 +9,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 
 /**
  * The answers to the node's searches in the application's rows. The node hands each search over in
@@ -81,17 +83,20 @@ final class OutboxSearcher {
         }
     }
 
-    /** Looks a start up, or reads the destinations of all waiting rows, a page at a time. */
+    /** Looks starts up, or reads the destinations of all waiting rows, a page at a time. */
     Result search(OutboxSearch search) {
-        Optional<String> start =
-                search.waits().stream().findFirst().flatMap(OutboxSearch.Wait::start);
-        if (start.isPresent()) {
-            boolean held =
+        List<String> starts =
+                search.waits().stream().flatMap(wait -> wait.start().stream()).toList();
+        if (!starts.isEmpty()) {
+            Set<String> found =
                     database.local(
-                            open ->
-                                    CommittedStarts.search(
-                                            open, database.dialect(), table, start.get()));
-            return new Result(search.id(), held ? List.of(0) : List.of());
+                            open -> CommittedStarts.among(open, database.dialect(), table, starts));
+            return new Result(
+                    search.id(),
+                    IntStream.range(0, starts.size())
+                            .filter(i -> found.contains(starts.get(i)))
+                            .boxed()
+                            .toList());
         }
         long begun = table.clock().millis();
         AwaitedRows awaited = new AwaitedRows(search);

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
@@ -39,6 +40,7 @@ class OutboxMonitorTest extends OutboxFixture {
                     table,
                     new RowsInMemory(false, new OwnerCommits()),
                     searcher,
+                    Edition.DEFAULT,
                     Optional::empty);
 
     OutboxMonitorTest(String product) {

@@ -171,6 +171,7 @@ class OutboxTablesTest extends OutboxFixture {
                         table,
                         new RowsInMemory(false, new OwnerCommits()),
                         new OutboxSearcher(database, table, Runnable::run),
+                        Edition.DEFAULT,
                         Optional::empty);
         monitor.read();
         assertThat(monitor.outbox().orElseThrow().refusals()).hasSize(1);

@@ -316,6 +316,7 @@ class RowsInMemoryTest extends OutboxFixture {
                                         table,
                                         memory,
                                         new OutboxSearcher(database, table, Runnable::run),
+                                        Edition.DEFAULT,
                                         Optional::empty)
                                 .read()
                                 .values())

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * The messages and time-outs of one workflow's waits, on their way into its history. Not
@@ -40,6 +41,12 @@ final class Arrivals {
          * @param timesOut false for the end of a batch
          */
         OverdueWait.CatchUp catchUp(EventPlan wait, long expiry, boolean timesOut);
+
+        /** Returns whether the end of a delay must look for a cancellation in an outbox. */
+        boolean hasCancellingOutbox();
+
+        /** Returns the catch-up of a delay that is over. */
+        OverdueWait.CatchUp catchUpWithCancellation(long due);
     }
 
     private record Pending(Fact.Arrival fact, int size, CompletableFuture<Boolean> stored) {}
@@ -214,40 +221,58 @@ final class Arrivals {
     }
 
     private OverdueWait overdue(int event, long expiry, long now) {
+        EventPlan wait = history.graph.events().get(event);
+        return overdue(
+                event, expiry, now, () -> source.catchUp(wait, expiry, !waits.isCollecting(event)));
+    }
+
+    private OverdueWait overdue(
+            int key, long expiry, long now, Supplier<OverdueWait.CatchUp> catchUp) {
         if (resident.overdue.isEmpty()) {
             resident.overdue = new HashMap<>(2);
         }
         return resident.overdue.compute(
-                event,
+                key,
                 (same, known) ->
                         known != null && known.expiry == expiry
                                 ? known
-                                : new OverdueWait(
-                                        expiry,
-                                        now,
-                                        source.catchUp(
-                                                history.graph.events().get(event),
-                                                expiry,
-                                                !waits.isCollecting(event))));
+                                : new OverdueWait(expiry, now, catchUp.get()));
     }
 
-    /** Returns the reason why a wait has long been unable to end. */
+    /**
+     * Ends a step's delay, unless a cancellation that was committed in time may be on its way.
+     *
+     * @return the time of the next look; empty if the step may begin
+     */
+    OptionalLong endDelay(int step, long due, long now) {
+        return resident.overdue.containsKey(~step) || source.hasCancellingOutbox()
+                ? overdue(~step, due, now, () -> source.catchUpWithCancellation(due))
+                        .nextLook(now, wake)
+                : OptionalLong.empty();
+    }
+
+    /** Returns the reason why a wait or a delay has long been unable to end. */
     Optional<String> trouble(long now) {
         return resident.overdue.isEmpty()
                 ? Optional.empty()
                 : resident.overdue.entrySet().stream()
-                        .filter(
-                                one ->
-                                        takesFacts(one.getKey())
-                                                && waits.expiry(one.getKey()) <= now)
                         .flatMap(
                                 one ->
-                                        one
-                                                .getValue()
-                                                .trouble(
-                                                        history.graph.events().get(one.getKey()),
-                                                        now)
+                                        subject(one.getKey(), now)
+                                                .flatMap(it -> one.getValue().trouble(it, now))
                                                 .stream())
                         .findFirst();
+    }
+
+    private Optional<String> subject(int key, long now) {
+        if (key < 0) {
+            return history.stop() == null && history.outcome(~key) == null
+                    ? Optional.of("the delay of step '" + history.plan(~key).name() + "'")
+                    : Optional.empty();
+        }
+        return takesFacts(key) && waits.expiry(key) <= now
+                ? Optional.of(
+                        "its wait for '" + history.graph.events().get(key).spec().pattern() + "'")
+                : Optional.empty();
     }
 }

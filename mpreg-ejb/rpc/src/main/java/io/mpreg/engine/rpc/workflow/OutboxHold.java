@@ -11,14 +11,15 @@ import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
 /**
- * The hold of the applications' outboxes on one time-out. An outbox holds it while it has a row for
- * the wait that was sent in time, or has not been read since the wait's end.
+ * The hold of the applications' outboxes on one time-out, or on the end of one delay. An outbox
+ * holds it while it has a row for the wait that was sent in time, or has not been read since the
+ * wait's end.
  *
  * <p><b>Threads.</b> One question at a time.
  */
@@ -34,10 +35,32 @@ final class OutboxHold {
      */
     private static final long RECONNECT_MS = 45_000;
 
+    /**
+     * The rows that could change the end of a wait.
+     *
+     * @param rows makes the question for those of a least age
+     * @param onlyCancellations true if only outboxes with cancellations can have such rows
+     */
+    record Awaited(LongFunction<Wait> rows, boolean onlyCancellations) {
+        static Awaited of(String workflow, EventPlan wait) {
+            return new Awaited(
+                    ageMs ->
+                            wait.isSignal()
+                                    ? Wait.forSignal(workflow, ageMs)
+                                    : Wait.forEvent(wait.pattern().value(), ageMs),
+                    false);
+        }
+
+        /* A cancellation has the destination of a signal. */
+        static Awaited cancellationOf(String workflow) {
+            return new Awaited(ageMs -> Wait.forSignal(workflow, ageMs), true);
+        }
+    }
+
     private final ApplicationOutboxes outboxes;
     private final Duration limit;
     private final String workflow;
-    private final EventPlan wait;
+    private final Awaited awaited;
     private final LongSupplier overdueMs;
     private final boolean strict;
 
@@ -54,13 +77,13 @@ final class OutboxHold {
             ApplicationOutboxes outboxes,
             Duration limit,
             String workflow,
-            EventPlan wait,
+            Awaited awaited,
             LongSupplier overdueMs,
             boolean strict) {
         this.outboxes = outboxes;
         this.limit = limit;
         this.workflow = workflow;
-        this.wait = wait;
+        this.awaited = awaited;
         this.overdueMs = overdueMs;
         this.strict = strict;
     }
@@ -77,7 +100,17 @@ final class OutboxHold {
     /** Yields the reason for the hold; empty if there is none, or if it has reached its limit. */
     CompletableFuture<Optional<String>> obstacle() {
         since = Math.min(since, outboxes.uptimeMs());
-        return outboxes.all().thenCompose(all -> first(all.stream().map(this::obstacle).toList()));
+        return outboxes.all()
+                .thenCompose(
+                        all ->
+                                first(
+                                        all.stream()
+                                                .filter(
+                                                        one ->
+                                                                one.cancels()
+                                                                        || !awaited.onlyCancellations)
+                                                .map(this::obstacle)
+                                                .toList()));
     }
 
     private static CompletableFuture<Optional<String>> first(
@@ -92,11 +125,18 @@ final class OutboxHold {
         boolean missedEnd = overdue > outboxes.uptimeMs();
         boolean unread = outbox.backlogs().values().stream().allMatch(one -> one.ageMs() > overdue);
         boolean awaitsReport = unread && (missedEnd || (strict && !outbox.stopped()));
+        Wait rows = awaited.rows.apply(overdue - TRANSIT_MS);
+        if (awaitsReport && outbox.searchers().isEmpty()) {
+            return CompletableFuture.completedFuture(reason(outbox, true));
+        }
         CompletableFuture<Boolean> holds =
-                awaitsReport || outbox.stopped()
-                        ? CompletableFuture.completedFuture(awaitsReport)
-                        : hasRow(outbox, overdue - TRANSIT_MS);
-        return holds.thenApply(held -> held ? reason(outbox, unread) : Optional.empty());
+                awaitsReport
+                        ? outboxes.mayHaveRow(outbox, rows)
+                        : outbox.stopped()
+                                ? CompletableFuture.completedFuture(false)
+                                : hasRow(outbox, rows);
+        return holds.thenApply(
+                held -> held ? reason(outbox, unread && !awaitsReport) : Optional.empty());
     }
 
     /** Returns the reason for a hold; empty if the hold has reached its limit. */
@@ -127,29 +167,21 @@ final class OutboxHold {
     }
 
     /* A list that is full of rows which were sent in time may lack the row, so its outbox is asked. */
-    private CompletableFuture<Boolean> hasRow(Outbox outbox, long leastAgeMs) {
-        Wait overdue =
-                wait.isSignal()
-                        ? Wait.forSignal(workflow, leastAgeMs)
-                        : Wait.forEvent(wait.pattern().value(), leastAgeMs);
-        CompletableFuture<Boolean> found = CompletableFuture.completedFuture(false);
-        for (Map.Entry<String, OutboxBacklog> report : outbox.backlogs().entrySet()) {
-            OutboxBacklog backlog = report.getValue();
+    private CompletableFuture<Boolean> hasRow(Outbox outbox, Wait overdue) {
+        boolean full = false;
+        for (OutboxBacklog backlog : outbox.backlogs().values()) {
             List<String> inTime =
                     backlog.rows().stream()
-                            .filter(row -> backlog.ageMs() + row.ageMs() >= leastAgeMs)
+                            .filter(row -> backlog.ageMs() + row.ageMs() >= overdue.ageMs())
                             .map(OutboxBacklog.Row::destination)
                             .toList();
             if (inTime.stream().anyMatch(row -> OutboxSearch.matches(overdue.awaited(), row))) {
                 return CompletableFuture.completedFuture(true);
             }
-            if (inTime.size() == OutboxBacklog.MAX_ROWS) {
-                found =
-                        found.thenCombine(
-                                outboxes.mayHaveRow(outbox.key(), report.getKey(), overdue),
-                                Boolean::logicalOr);
-            }
+            full |= inTime.size() == OutboxBacklog.MAX_ROWS;
         }
-        return found;
+        return full
+                ? outboxes.mayHaveRow(outbox, overdue)
+                : CompletableFuture.completedFuture(false);
     }
 }

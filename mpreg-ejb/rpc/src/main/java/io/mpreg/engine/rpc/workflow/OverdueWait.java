@@ -1,6 +1,5 @@
 package io.mpreg.engine.rpc.workflow;
 
-import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.history.WorkflowView;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -62,13 +61,10 @@ final class OverdueWait {
     }
 
     /** Returns the obstacle, if it has lasted so long that an operator should know. */
-    Optional<String> trouble(EventPlan wait, long now) {
-        return now - since < WorkflowView.STUCK_MS
+    Optional<String> trouble(String subject, long now) {
+        boolean hasEnded = answer != null && answer.isDone() && answer.join().isEmpty();
+        return hasEnded || now - since < WorkflowView.STUCK_MS
                 ? Optional.empty()
-                : Optional.of(
-                        "its wait for '"
-                                + wait.spec().pattern()
-                                + "' is over, but cannot end: "
-                                + obstacle);
+                : Optional.of(subject + " is over, but cannot end: " + obstacle);
     }
 }

@@ -1,6 +1,7 @@
 package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.declaration.ApplicationOutboxes;
 import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.peer.WorkflowPeers;
@@ -94,17 +95,9 @@ final class Watches {
             public OverdueWait.CatchUp catchUp(EventPlan wait, long expiry, boolean timesOut) {
                 long end = expiry + resident.shift;
                 Optional<OutboxHold> hold =
-                        services.outboxes()
-                                .filter(any -> timesOut)
-                                .map(
-                                        all ->
-                                                new OutboxHold(
-                                                        all,
-                                                        services.settings().outboxWait(),
-                                                        resident.id,
-                                                        wait,
-                                                        () -> clock.getAsLong() - end,
-                                                        strict));
+                        timesOut
+                                ? holdOf(OutboxHold.Awaited.of(resident.id, wait), end)
+                                : Optional.empty();
                 LongFunction<CompletableFuture<Optional<String>>> stores;
                 if (wait.isSignal()) {
                     stores =
@@ -119,6 +112,34 @@ final class Watches {
                     stores = Watches.this::storedEvents;
                 }
                 return () -> search(stores, end, hold);
+            }
+
+            @Override
+            public boolean hasCancellingOutbox() {
+                return strict
+                        && services.outboxes().filter(ApplicationOutboxes::mayCancel).isPresent();
+            }
+
+            @Override
+            public OverdueWait.CatchUp catchUpWithCancellation(long due) {
+                long end = due + resident.shift;
+                Optional<OutboxHold> hold =
+                        holdOf(OutboxHold.Awaited.cancellationOf(resident.id), end);
+                SignalAddress kept = SignalAddress.cancellationOf(resident.id);
+                return () -> search(time -> keptSignal(kept, false), end, hold);
+            }
+
+            private Optional<OutboxHold> holdOf(OutboxHold.Awaited awaited, long end) {
+                return services.outboxes()
+                        .map(
+                                all ->
+                                        new OutboxHold(
+                                                all,
+                                                services.settings().outboxWait(),
+                                                resident.id,
+                                                awaited,
+                                                () -> clock.getAsLong() - end,
+                                                strict));
             }
         };
     }

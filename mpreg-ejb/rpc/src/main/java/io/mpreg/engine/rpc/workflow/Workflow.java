@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.workflow;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowStatus;
@@ -28,6 +29,7 @@ import io.mpreg.wire.rpc.TriggeredCalls;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -268,10 +270,24 @@ final class Workflow implements WorkflowView.Present {
             write(Fact.Outcome.of(index, now, failure.get(), Fact.Tries.NONE), Payload.NULL);
         } else {
             long start = waits.startAt(command);
-            if (start != Waits.NEVER) {
+            if (start != Waits.NEVER && !awaitsCancellation(command, start, now)) {
                 startIfDue(command, waits.isTimed(command) ? start : 0, now);
             }
         }
+    }
+
+    /* Whoever cancels within a delay expects that its step does not begin. */
+    private boolean awaitsCancellation(CommandPlan command, long start, long now) {
+        if (start > now
+                || !waits.isTimed(command)
+                || history.stop() != null
+                || history.pause(command.index()) != null
+                || WorkflowFunctions.serves(resident.origin.kind())) {
+            return false;
+        }
+        OptionalLong look = arrivals.endDelay(command.index(), start, now);
+        look.ifPresent(this::dueAt);
+        return look.isPresent();
     }
 
     private void startIfDue(CommandPlan plan, long first, long now) {
