@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.client;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
@@ -46,25 +47,34 @@ record StartsOnTheWay(NodeTracker node, ApplicationTransactions transactions) {
      */
     boolean cancel(String workflow) {
         RpcClient rpc = node.client().rpc();
-        if (rpc instanceof ArrivedRequests arrived && arrived.cancelArrived(workflow)) {
-            return true;
+        MpregUnavailableException doubt = null;
+        try {
+            if (rpc instanceof ArrivedRequests arrived && arrived.cancelArrived(workflow)) {
+                return true;
+            }
+        } catch (MpregUnavailableException nodeIsSilent) {
+            doubt = nodeIsSilent;
         }
         if (transactions.starts(workflow)) {
             transactions.deferCancellation(workflow);
             return true;
         }
+        boolean committed = transactions.hasCommittedStart(workflow);
         // Only the workflow can tell whether a caller may cancel it.
-        return transactions.hasCommittedStart(workflow)
-                ? (node.actor().isNone() && keepCancellation(workflow))
-                        || afterStart(workflow, () -> rpc.cancel(workflow))
-                : rpc.cancel(workflow);
+        if (committed && node.actor().isNone() && keepCancellation(workflow)) {
+            return true;
+        }
+        if (doubt != null) {
+            throw doubt;
+        }
+        return committed ? afterStart(workflow, () -> rpc.cancel(workflow)) : rpc.cancel(workflow);
     }
 
     private boolean keepCancellation(String workflow) {
         try {
             node.client().rpc().submit(WorkflowFunctions.cancellation(workflow));
             return true;
-        } catch (MpregUnavailableException cannotBeStoredNow) {
+        } catch (MpregUnavailableException | MpregLimitException cannotBeStoredNow) {
             return false;
         }
     }
