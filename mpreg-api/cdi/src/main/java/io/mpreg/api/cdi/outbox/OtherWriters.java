@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.cdi.outbox.OutboxRelay.Receiver;
+import io.mpreg.wire.text.LogText;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +43,7 @@ final class OtherWriters {
     private record Found(Writer writer, long first, long last) {}
 
     private final class Watch {
+        final String description;
         final RowAges ages;
         final WriterRelay relay;
         long oldest;
@@ -52,6 +54,13 @@ final class OtherWriters {
         long failedUntil = Long.MIN_VALUE;
 
         Watch(Writer writer) {
+            description =
+                    LogText.of(
+                            "application '"
+                                    + writer.application
+                                    + "' with the origin "
+                                    + writer.name
+                                    + "...");
             boolean same = writer.application.equals(parts.table().owner().application());
             WriterRows rows =
                     new WriterRows(
@@ -160,6 +169,12 @@ final class OtherWriters {
             if (now >= watch.nextStep) {
                 boolean close = followed || now - watch.oldestSince < ATTENTION_MS;
                 boolean goesOn = relay(watch, node, now);
+                if (!followed && watch.isFollowed(now)) {
+                    LOG.log(
+                            System.Logger.Level.INFO,
+                            "the outbox relay has taken over rows of {0}, whose server is silent or cannot deliver them",
+                            watch.description);
+                }
                 long pause = close ? ClaimTurns.LOOK_MS : RelayLoop.POLL_MS;
                 watch.nextStep = goesOn ? now : now + Math.min(pause, watch.relay.pauseMs());
                 more |= goesOn;
