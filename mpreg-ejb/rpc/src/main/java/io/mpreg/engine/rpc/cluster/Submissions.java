@@ -6,12 +6,12 @@ import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.rpc.cluster.RequestQuery.Kind;
 import io.mpreg.engine.rpc.durable.CallDraft;
 import io.mpreg.engine.rpc.durable.CallStore;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.peer.SignalAddress;
+import io.mpreg.engine.rpc.v050.OlderKeepers;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.WorkflowOptions;
 import java.nio.charset.StandardCharsets;
@@ -93,7 +93,7 @@ public final class Submissions {
             return submitHere(draft);
         }
         return ids.knownToHave(cluster.standing().nodes(), cancellationOf(draft)).isEmpty()
-                        || !cluster.releaseGate().hasReached(ReleaseLevel.V0_6)
+                        || OlderKeepers.mayExist(cluster.releaseGate())
                 ? submitAtListener(draft)
                 : handOver(draft, Kind.TAKE_CANCELLED, draft.id(), this::submitAtListener);
     }

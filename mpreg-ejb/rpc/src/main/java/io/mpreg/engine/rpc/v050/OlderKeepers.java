@@ -21,6 +21,11 @@ public final class OlderKeepers {
         }
     }
 
+    /** Returns whether the cluster may have such a node, which knows no question of 0.6.0. */
+    public static boolean mayExist(ReleaseGate gate) {
+        return !gate.hasReached(ReleaseLevel.V0_6);
+    }
+
     /** Yields no state while the cluster may have such a node, which cannot read it as a fact. */
     public static CompletableFuture<Optional<WorkflowState>> hideEnd(
             ReleaseGate gate, Supplier<CompletableFuture<Optional<WorkflowState>>> watch) {
