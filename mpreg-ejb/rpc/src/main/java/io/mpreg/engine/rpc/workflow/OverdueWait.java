@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * elsewhere, so the wait ends only after a catch-up that has met no obstacle. Not thread-safe.
  */
 final class OverdueWait {
-    private static final long FIRST_PAUSE_MS = 1_000;
+    private static final long MIN_PAUSE_MS = 1_000;
     private static final long MAX_PAUSE_MS = 60_000;
 
     /** The catch-up of one wait. */
@@ -55,9 +55,14 @@ final class OverdueWait {
             }
             obstacle = met.get();
             answer = null;
-            askAt = now + Math.min(MAX_PAUSE_MS, Math.max(0, now - since) + FIRST_PAUSE_MS);
+            askAt = now + pauseAfter(now - since);
         }
         return OptionalLong.of(answer == null ? askAt : now + MAX_PAUSE_MS);
+    }
+
+    /* Most obstacles end with a takeover, within seconds. Longer ones must cost few looks. */
+    private static long pauseAfter(long waitedMs) {
+        return Math.min(MAX_PAUSE_MS, Math.max(MIN_PAUSE_MS, waitedMs / 4));
     }
 
     /** Returns the obstacle, if it has lasted so long that an operator should know. */
