@@ -1,6 +1,7 @@
 package io.mpreg.ledger;
 
 import static io.mpreg.ledger.LedgerFault.BLIND;
+import static io.mpreg.ledger.LedgerFault.CUT;
 import static io.mpreg.ledger.LedgerFault.ISOLATE;
 import static io.mpreg.ledger.LedgerFault.STANDBY;
 import static io.mpreg.ledger.LedgerFault.VANISH;
@@ -27,6 +28,10 @@ final class KnownFailures {
                                     "saga stalled",
                                     "paused"),
                             "consumers wait for a silent session's locks, and a server that cannot work is given work"),
+                    new Row(
+                            Set.of(CUT, VANISH, ISOLATE, BLIND),
+                            Set.of("paused for a timeout"),
+                            "a step that a lost server has begun is tried again only after its timeout"),
                     new Row(
                             Set.of(VANISH, ISOLATE, BLIND),
                             Set.of("blocked sessions"),

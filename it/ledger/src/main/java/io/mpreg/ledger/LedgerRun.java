@@ -30,9 +30,6 @@ public final class LedgerRun {
     /** Longer than the timeout of a step. */
     private static final Duration STEP_OUTAGE = Duration.ofSeconds(45);
 
-    /** The longest pause of work that needs no row of a server that is silent or cut off. */
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
-
     private static final Duration AFTER_FAILOVER = Duration.ofSeconds(30);
 
     private final Site site;
@@ -122,11 +119,8 @@ public final class LedgerRun {
                 .forEach(
                         (kind, pause) -> {
                             findings.measure("pause_" + kind + "_ms", pause.toMillis());
-                            if (fault.needsFailover() && pause.compareTo(LONGEST_PAUSE) > 0) {
-                                findings.add(
-                                        new Violation(
-                                                "paused",
-                                                kind + " for " + pause.toSeconds() + " s"));
+                            if (fault.needsFailover()) {
+                                Pauses.violation(kind, pause).ifPresent(findings::add);
                             }
                         });
     }

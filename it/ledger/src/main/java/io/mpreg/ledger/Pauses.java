@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
@@ -19,6 +20,11 @@ import java.util.function.BiPredicate;
  * due until the partner answers its last try. Thread-safe.
  */
 final class Pauses {
+
+    /** The longest pause of work that needs no row of a server that is silent or cut off. */
+    private static final Duration LIMIT = Duration.ofSeconds(15);
+
+    private static final Duration STEP_TIMEOUT = Duration.ofSeconds(30);
 
     private record Work(Kind kind, Entry entry) {}
 
@@ -31,6 +37,19 @@ final class Pauses {
 
     Pauses(InstantSource clock) {
         this.clock = clock;
+    }
+
+    /** Judges a pause. One that is longer by a step's timeout has a rule of its own. */
+    static Optional<Violation> violation(Kind kind, Duration pause) {
+        if (pause.compareTo(LIMIT) <= 0) {
+            return Optional.empty();
+        }
+        Duration rest = pause.minus(STEP_TIMEOUT);
+        boolean timedOut = kind == Kind.STEP && !rest.isNegative() && rest.compareTo(LIMIT) <= 0;
+        return Optional.of(
+                new Violation(
+                        timedOut ? "paused for a timeout" : "paused",
+                        kind + " for " + pause.toSeconds() + " s"));
     }
 
     /** Forgets all work so far. */

@@ -6,7 +6,11 @@ import io.mpreg.ledger.app.Entry;
 import io.mpreg.ledger.app.Kind;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PausesTest {
 
@@ -25,6 +29,19 @@ class PausesTest {
         assertThat(pauses.longest())
                 .containsEntry(Kind.CONSUMER, Duration.ofSeconds(7))
                 .containsEntry(Kind.STREAM, Duration.ofSeconds(27));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "STEP, 15,",
+        "STEP, 16, paused",
+        "STEP, 34, paused for a timeout",
+        "STEP, 46, paused",
+        "CONSUMER, 34, paused"
+    })
+    void onlyAStepHasTheRuleOfItsTimeout(Kind kind, int seconds, @Nullable String rule) {
+        assertThat(Pauses.violation(kind, Duration.ofSeconds(seconds)).map(Violation::rule))
+                .isEqualTo(Optional.ofNullable(rule));
     }
 
     @Test
