@@ -287,13 +287,15 @@ final class LocalQueues implements NodeQueueClient {
     }
 
     @Override
-    public CompletableFuture<SendReceipt> bury(Headers headers, Payload payload, String reason) {
+    public CompletableFuture<SendReceipt> bury(
+            Headers headers, Payload payload, String reason, String key) {
         return placement.send(
                 QueueEngineSettings.UNROUTABLE,
-                QueueSend.dead(
+                QueueSend.deadOnce(
                         shared.ulids.next(),
                         new MessageContent(Optional.empty(), headers, payload),
-                        reason),
+                        reason,
+                        key),
                 new SendOptions(true, null, true),
                 false);
     }

@@ -87,7 +87,9 @@ record NodePeers(KeptCalls durable, LateTries tries, @Nullable ClusterRpc cluste
                                         signal.name())))
                 .thenComposeAsync(
                         headers ->
-                                durable.services().queues().bury(headers, signal.payload(), reason),
+                                durable.services()
+                                        .queues()
+                                        .bury(headers, signal.payload(), reason, signal.id()),
                         durable.services().host().platform().workers());
     }
 

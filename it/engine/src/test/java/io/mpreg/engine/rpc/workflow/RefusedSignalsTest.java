@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowState;
@@ -48,6 +49,26 @@ class RefusedSignalsTest extends ClusterFixture {
                 .singleElement()
                 .asString()
                 .contains("has ended");
+    }
+
+    /* After a takeover, another node gets the row of the signal again. */
+    @Test
+    void aRepeatedOneIsOneDeadLetter() {
+        start(KEYS);
+        lab.at("c").create(QueueSpec.named("unroutable"));
+        submit("a", "ended", echo("quick", 1));
+        RpcRequest row = WorkflowFunctions.carrier("ended", "paid", 1).requestId("row");
+
+        lab.await(rpc("a").submitAsync(row));
+        lab.await(rpc("b").submitAsync(row));
+        lab.cutPower("c");
+        lab.start("c");
+        lab.pass(15_000);
+        lab.await(rpc("c").submitAsync(row));
+        assertThat(lab.at("c").deadLetters("unroutable", 9)).hasSize(1);
+
+        commitSignal("ended", "paid");
+        assertThat(lab.at("c").deadLetters("unroutable", 9)).hasSize(2);
     }
 
     @ParameterizedTest

@@ -1,5 +1,7 @@
 package io.mpreg.engine.queue.live;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
@@ -9,7 +11,9 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.wire.Sha256;
 import io.mpreg.wire.queue.NeverDue;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -44,6 +48,20 @@ public record QueueSend(
     /** Creates the send of a dead letter. */
     public static QueueSend dead(Ulid id, MessageContent content, String reason) {
         return new QueueSend(id, content, DeliveryTerms.PLAIN, true, false, reason, "", 0, false);
+    }
+
+    /** Creates the send of a dead letter that the queue takes once within its dedupe window. */
+    public static QueueSend deadOnce(Ulid id, MessageContent content, String reason, String key) {
+        DeliveryTerms terms =
+                new DeliveryTerms(
+                        Guarantee.AT_LEAST_ONCE,
+                        0,
+                        0,
+                        DeliveryTerms.NEVER,
+                        Optional.empty(),
+                        Optional.of("\0dead " + Sha256.hex(key.getBytes(UTF_8))),
+                        1);
+        return new QueueSend(id, content, terms, true, false, reason, "", 0, false);
     }
 
     /** Returns this send as an additional copy. */
@@ -113,7 +131,7 @@ public record QueueSend(
             LiveQueue queue, SendOrigin origin, boolean drive) {
         QueueWriter writer = queue.writer();
         if (!deadReason.isEmpty()) {
-            return writer.deadLetter(id, content, deadReason, origin)
+            return writer.deadLetter(this, origin)
                     .thenApply(stored -> receipt(queue.settings().durability(), false));
         }
         StoredMessage message = stamped(queue, origin);

@@ -197,9 +197,13 @@ public final class QueueWriter {
             // needs no separate StoredMark to survive a restart.
             return send(message, keys, () -> {}, mode);
         }
-        long until = Deadlines.after(shared.millis(), queue.settings().dedupeWindow());
-        StoredMark mark = new StoredMark(queue.number(), key, message.head().id(), until);
+        StoredMark mark = markOf(key, message.head().id());
         return send(message.marked(mark), keys, () -> remember(List.of(mark)), mode);
+    }
+
+    private StoredMark markOf(DedupeKey key, Ulid id) {
+        long until = Deadlines.after(shared.millis(), queue.settings().dedupeWindow());
+        return new StoredMark(queue.number(), key, id, until);
     }
 
     /** Refuses the repetition of a {@link #resendOnce} whose key the queue may have forgotten. */
@@ -409,14 +413,20 @@ public final class QueueWriter {
         }
     }
 
-    /** Stores an unroutable message as a dead letter, once if it has a stamp. */
-    public CompletableFuture<?> deadLetter(
-            Ulid id, MessageContent content, String reason, SendOrigin origin) {
+    /** Stores an unroutable message as a dead letter, once if it has a stamp or a dedupe id. */
+    CompletableFuture<?> deadLetter(QueueSend send, SendOrigin origin) {
         StoredHead head =
-                new StoredHead(queue.number(), id, shared.millis(), DeliveryTerms.PLAIN, 1);
+                new StoredHead(queue.number(), send.id(), shared.millis(), DeliveryTerms.PLAIN, 1);
+        StoredMessage stamped =
+                withStamp(
+                        head,
+                        send.content(),
+                        SendOrigin.HERE.with(origin.stamp(), origin.fenced()));
+        Optional<DedupeKey> given = send.terms().dedupeId().map(DedupeKey.Given::new);
         StoredMessage message =
-                withStamp(head, content, SendOrigin.HERE.with(origin.stamp(), origin.fenced()));
-        PendingSend pending = new PendingSend(queue, message, false, keysOfStamp(message), null);
+                given.map(key -> stamped.marked(markOf(key, send.id()))).orElse(stamped);
+        List<DedupeKey> keys = given.map(List::of).orElseGet(() -> keysOfStamp(stamped));
+        PendingSend pending = new PendingSend(queue, message, false, keys, null);
         FirstSend first = pending.keys.isEmpty() ? null : claim(pending, false);
         if (first != null) {
             return first.outcome();
@@ -426,7 +436,7 @@ public final class QueueWriter {
                 stored.thenAccept(
                                 ref -> {
                                     rememberStamps(List.of(pending));
-                                    acceptDead(ref, message, reason);
+                                    acceptDead(ref, message, send.deadReason());
                                 })
                         .whenComplete((done, failure) -> endDeadLetter(pending, failure));
         try {

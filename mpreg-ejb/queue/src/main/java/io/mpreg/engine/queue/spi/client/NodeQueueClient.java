@@ -106,6 +106,9 @@ public interface NodeQueueClient extends QueueClient {
     /**
      * Stores a dead letter in the queue of the unroutable messages. It is parked while that queue
      * is out of reach.
+     *
+     * @param key tells a repetition within the dedupe window of that queue
      */
-    CompletableFuture<SendReceipt> bury(Headers headers, Payload payload, String reason);
+    CompletableFuture<SendReceipt> bury(
+            Headers headers, Payload payload, String reason, String key);
 }
