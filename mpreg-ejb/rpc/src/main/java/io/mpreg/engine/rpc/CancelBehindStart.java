@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * One cancellation that has found nothing to cancel. It is repeated when its workflow has arrived,
  * or when no start of it can be on its way.
  *
- * <p><b>Threads.</b> No method blocks.
+ * <p><b>Threads.</b> No method blocks. It needs no worker, because its callers may occupy them all.
  */
 final class CancelBehindStart {
 
@@ -43,23 +43,17 @@ final class CancelBehindStart {
         this.services = node.durable().services().workflows();
         this.id = id;
         this.cancel = cancel;
-        this.scheduler =
-                new Scheduler(
-                        services.host().platform().workers(),
-                        services.host().platform(),
-                        () -> false);
+        this.scheduler = new Scheduler(Runnable::run, services.host().platform(), () -> false);
         this.begun = nanos();
     }
 
     /** Yields as the repeated cancellation does. */
     CompletableFuture<Boolean> run() {
-        return CompletableFuture.completedFuture(0)
-                .thenComposeAsync(this::awaitStart, scheduler)
-                .thenComposeAsync(over -> cancel.get(), scheduler);
+        return awaitStart(0).thenCompose(over -> cancel.get());
     }
 
     private CompletableFuture<Boolean> awaitStart(int pauses) {
-        return node.status(id)
+        return node.watch(id)
                 .thenCompose(
                         known ->
                                 known.isPresent()
