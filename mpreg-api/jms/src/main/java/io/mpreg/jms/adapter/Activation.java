@@ -3,6 +3,8 @@ package io.mpreg.jms.adapter;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregTimeoutException;
+import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.spi.MessageDrivenBeans;
@@ -19,7 +21,6 @@ import io.mpreg.jms.link.ApplicationEdition;
 import io.mpreg.jms.link.ConnectionScope;
 import io.mpreg.jms.source.Source;
 import io.mpreg.jms.source.Sources;
-import io.mpreg.wire.transaction.RefusalKind;
 import jakarta.jms.InvalidSelectorException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -257,8 +258,8 @@ final class Activation {
             return Optional.empty();
         } catch (JMSException | RuntimeException e) {
             JMSException why = JmsErrors.of(e);
-            if (!(why.getCause() instanceof MpregException cause
-                    && RefusalKind.isTransient(cause))) {
+            if (!(why.getCause() instanceof MpregUnavailableException
+                    || why.getCause() instanceof MpregTimeoutException)) {
                 answered.complete(null);
             }
             retryLater(why);
