@@ -265,10 +265,8 @@ class AdapterIT {
         run(product, "subscriptions");
         try (RemoteMpregClient client = connect(product)) {
             assertThat(client.queues().list())
-                    .filteredOn(name -> name.startsWith("jms.durable."))
-                    .singleElement()
-                    .asString()
-                    .contains("Archivist");
+                    .filteredOn(name -> name.startsWith("jms.durable.Archivist%2Frules"))
+                    .hasSize(1);
         }
     }
 
