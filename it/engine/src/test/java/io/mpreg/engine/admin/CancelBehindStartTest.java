@@ -84,6 +84,21 @@ class CancelBehindStartTest extends RestFixture {
     }
 
     @Test
+    void itOutlastsTheSilenceOfAMember() {
+        report();
+        rows.add("START w");
+        nodes.network().isolate("c");
+        nodes.platform("b")
+                .timers()
+                .schedule(
+                        Duration.ofSeconds(8),
+                        () -> shop.rpc().submitAsync(ORDER).thenRun(rows::clear));
+
+        send(200, CANCEL);
+        assertCancelled();
+    }
+
+    @Test
     void aWorkflowIsUnknownWithoutAFurtherReport() {
         report();
         rows.add("START other");

@@ -32,6 +32,7 @@ import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
+import io.mpreg.engine.rpc.cluster.RemoteRequests;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequest;
@@ -326,11 +327,22 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
     @Override
     public CompletableFuture<Boolean> cancelAsync(String requestId) {
         return cancelArrivedAsync(requestId)
+                .exceptionallyCompose(failure -> cancelAfter(failure, requestId))
                 .thenCompose(
                         done ->
                                 done || durable.isEmpty()
                                         ? CompletableFuture.completedFuture(done)
                                         : cancelBehindStart(requestId));
+    }
+
+    /* The start may be in the outbox of the silent server. A plain call may still run there. */
+    private CompletableFuture<Boolean> cancelAfter(Throwable failure, String requestId) {
+        CompletableFuture<Boolean> failed = CompletableFuture.failedFuture(failure);
+        return durable.isPresent() && RemoteRequests.isSilence(OpenRequest.failure(failure))
+                ? cancelBehindStart(requestId)
+                        .thenCompose(
+                                done -> done ? CompletableFuture.completedFuture(true) : failed)
+                : failed;
     }
 
     private CompletableFuture<Boolean> cancelBehindStart(String requestId) {

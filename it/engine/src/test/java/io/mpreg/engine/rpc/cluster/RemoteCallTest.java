@@ -94,6 +94,21 @@ class RemoteCallTest extends ClusterFixture {
     }
 
     @Test
+    void cancelledWorkflowsLeaveTheNodeHealthy() {
+        RpcRequest order =
+                RpcRequest.of(
+                        Command.of("ship", "mpreg.echo", 1).delay(Duration.ofDays(1)),
+                        Command.of("bill", "mpreg.echo", 1).follows("ship"));
+        String id = nodes.await(rpc("a").submitAsync(order));
+        assertThat(nodes.blocking(() -> rpc("a").cancel(id))).isTrue();
+        pass(1_000);
+
+        assertThat(rpc("a").result(id).orElseThrow().state()).isEqualTo(WorkflowState.CANCELLED);
+        assertThat(nodes.client("a").monitor().health().systems().get(MpregSystem.RPC).errorRate())
+                .isZero();
+    }
+
+    @Test
     void loadSpreadsAndIncludesTheCallsOfOtherNodes() {
         hold("b", F);
         hold("c", F);

@@ -26,6 +26,7 @@ import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.rpc.WorkflowForms;
 import io.mpreg.wire.text.LogText;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,8 @@ import java.util.function.Supplier;
 public final class RemoteRequests {
 
     private static final long RETRY_AFTER_MS = 1_000;
+
+    private static final String SILENT = "silent";
 
     private static final Set<ErrorCode> SILENCE =
             Set.of(ErrorCode.TIMED_OUT, ErrorCode.UNAVAILABLE, ErrorCode.LIMIT_REACHED);
@@ -168,7 +171,38 @@ public final class RemoteRequests {
                                 CompletableFuture.completedFuture(
                                         mayHaveGenerated(requestId, named, unheard)))
                 .orElseGet(() -> mayHaveChosen(query, unheard))
-                .thenAccept(nodes -> requireNone(requestId, nodes));
+                .thenAccept(
+                        nodes -> {
+                            requireNoneSilent(requestId, nodes);
+                            requireNone(requestId, nodes);
+                        });
+    }
+
+    /* Such a member answers or is excluded within seconds, so no operator need act. */
+    private void requireNoneSilent(String requestId, List<String> holders) {
+        if (!holders.isEmpty() && Collections.disjoint(holders, cluster.standing().away())) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "workflow or call '"
+                            + LogText.of(requestId)
+                            + "' may be on node '"
+                            + String.join("' or '", holders)
+                            + "', which does not answer; ask again in a few seconds",
+                    Map.of(
+                            "requestId",
+                            requestId,
+                            "node",
+                            holders.get(0),
+                            "retryAfterMs",
+                            RETRY_AFTER_MS,
+                            SILENT,
+                            true));
+        }
+    }
+
+    /** Returns whether a question has failed only because a member has not answered. */
+    public static boolean isSilence(MpregException failure) {
+        return failure.details().containsKey(SILENT);
     }
 
     /* No other node knows the id of a plain call, which a silent member may still be running. */

@@ -105,6 +105,11 @@ public final class DrivenRequest extends OpenRequest {
         events.refused();
     }
 
+    /** Notes that a user has cancelled the workflow, before the outcomes are reported. */
+    public void cancelledOnPurpose() {
+        events.cancelled();
+    }
+
     /** Takes an outcome that was reported earlier. */
     public void restore(CommandPlan plan, CommandEnd end) {
         runs[plan.index()].restore(end);

@@ -207,7 +207,10 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest, Drive
         release();
         onEnd.accept(this);
         boolean healthy = composed.successRate() == 100 || isOnlyRefused(composed);
-        events.requestCompleted(now - acceptedAt, composed.successRate(), healthy);
+        events.requestCompleted(
+                now - acceptedAt,
+                composed.successRate(),
+                healthy || (events.isCancelled() && hasNoFault(composed)));
         if (span != null) {
             span.end(healthy ? "" : firstError(composed));
         }
@@ -216,16 +219,22 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest, Drive
 
     /** Returns whether refusals for business reasons are the only failures of a request. */
     private static boolean isOnlyRefused(RpcResult result) {
-        boolean refused = false;
-        for (CommandOutcome outcome : result.outcomes().values()) {
-            if (outcome.error().filter(CommandOutcome.Error::refusal).isPresent()) {
-                refused = true;
-            } else if (outcome.status() == CommandStatus.FAILED
-                    || outcome.status() == CommandStatus.TIMED_OUT) {
-                return false;
-            }
-        }
-        return refused
+        return result.outcomes().values().stream().anyMatch(OpenRequest::isRefusal)
+                && hasNoFault(result);
+    }
+
+    private static boolean isRefusal(CommandOutcome outcome) {
+        return outcome.error().filter(CommandOutcome.Error::refusal).isPresent();
+    }
+
+    private static boolean hasNoFault(RpcResult result) {
+        return result.outcomes().values().stream()
+                        .filter(outcome -> !isRefusal(outcome))
+                        .map(CommandOutcome::status)
+                        .noneMatch(
+                                end ->
+                                        end == CommandStatus.FAILED
+                                                || end == CommandStatus.TIMED_OUT)
                 && result.compensations().values().stream()
                         .allMatch(undo -> undo.status() == CommandStatus.SUCCEEDED);
     }

@@ -36,6 +36,9 @@ final class RequestEvents {
      */
     private boolean refused;
 
+    /** Whether a user has cancelled its workflow. Used by the same thread. */
+    private boolean cancelled;
+
     RequestEvents(
             RequestServices services,
             RequestIdentity identity,
@@ -62,7 +65,8 @@ final class RequestEvents {
     /**
      * Records the end of the request.
      *
-     * @param healthy whether it has succeeded, or has failed by refusals alone
+     * @param healthy whether it has succeeded, or has failed by refusals or a user's cancellation
+     *     alone
      */
     void requestCompleted(long nanos, double successRate, boolean healthy) {
         if (watched()) {
@@ -123,13 +127,21 @@ final class RequestEvents {
         refused = true;
     }
 
-    /* Neither a refusal nor a command that it has stopped counts against health. */
+    void cancelled() {
+        cancelled = true;
+    }
+
+    boolean isCancelled() {
+        return cancelled;
+    }
+
+    /* A refusal does not count against health, nor a command that it or a user has stopped. */
     private boolean isExcused(CommandEnd outcome) {
         if (outcome.error().filter(CommandOutcome.Error::refusal).isPresent()) {
             refused = true;
             return true;
         }
-        return refused
+        return (refused || cancelled)
                 && (outcome.status() == CommandStatus.SKIPPED
                         || outcome.status() == CommandStatus.CANCELLED);
     }

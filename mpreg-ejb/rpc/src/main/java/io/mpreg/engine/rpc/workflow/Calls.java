@@ -120,7 +120,7 @@ final class Calls {
         boolean values = call.request().progress() && call.request().intermediate();
         for (CommandPlan plan : inOrder(history.ended().subList(0, reported))) {
             opened.restore(plan, end(plan, values));
-            noteRefusal(plan);
+            noteIntent(plan);
         }
         return opened;
     }
@@ -360,12 +360,16 @@ final class Calls {
             DrivenRequest driven = request();
             List<CommandPlan> fresh = inOrder(all.subList(reported, all.size()));
             reported = all.size();
-            fresh.forEach(this::noteRefusal);
+            fresh.forEach(this::noteIntent);
             fresh.forEach(plan -> driven.ended(plan, end(plan, false)));
         }
     }
 
-    private void noteRefusal(CommandPlan plan) {
+    private void noteIntent(CommandPlan plan) {
+        Fact.Stop stop = history.stop();
+        if (stop != null && stop.isCancellation()) {
+            request().cancelledOnPurpose();
+        }
         if (history.isCommand(plan.index())
                 && Objects.requireNonNull(history.outcome(plan.index()))
                         .error()
