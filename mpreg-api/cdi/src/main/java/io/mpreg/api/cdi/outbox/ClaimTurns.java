@@ -1,6 +1,7 @@
 package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.cdi.outbox.RelayClaim.State;
+import java.util.function.LongSupplier;
 
 /**
  * The rules by which one relay takes, keeps and gives up a {@link RelayClaim}.
@@ -35,6 +36,9 @@ final class ClaimTurns {
     /** The pause after such a turn, in which each waiting relay looks. */
     private static final long REST_MS = LOOK_MS * 3 / 2;
 
+    /** The statements between two looks of a relay that has rows of its own, and to its take. */
+    private static final int STATEMENTS_TO_TAKE = 16;
+
     /** The relation of a relay to the writer. */
     enum Role {
         ONLY_OWNER,
@@ -44,14 +48,18 @@ final class ClaimTurns {
     }
 
     private final RelayClaim claim;
+    private final LongSupplier millis;
     private final Role role;
     private final long patienceMs;
     private long troubledUntil = Long.MIN_VALUE;
     private long restsUntil = Long.MIN_VALUE;
     private long heldSince;
+    private long statementMs;
+    private boolean movedInTurn;
 
-    ClaimTurns(RelayClaim claim, Role role, long patienceMs) {
+    ClaimTurns(RelayClaim claim, LongSupplier millis, Role role, long patienceMs) {
         this.claim = claim;
+        this.millis = millis;
         this.role = role;
         this.patienceMs = patienceMs;
     }
@@ -59,6 +67,11 @@ final class ClaimTurns {
     /** Notes that the node could not reach a target. */
     void troubled(long now) {
         troubledUntil = now + TROUBLE_MS;
+    }
+
+    /** Notes that a row has left the table. */
+    void moved() {
+        movedInTurn = true;
     }
 
     /** Returns whether the relay holds the claim, or may try to take it. */
@@ -83,8 +96,11 @@ final class ClaimTurns {
 
     /** Takes a claim that {@link #isAvailable}, and returns whether the relay holds it. */
     boolean take(long now) {
+        long began = millis.getAsLong();
         if (!claim.isHeld() && claim.take(holder(), now)) {
             heldSince = now;
+            statementMs = millis.getAsLong() - began;
+            movedInTurn = false;
         }
         return claim.isHeld();
     }
@@ -107,7 +123,9 @@ final class ClaimTurns {
         boolean keeps = role == Role.ONLY_OWNER && !troubled;
         boolean turnIsOver = (troubled || role == Role.TAKER) && now - heldSince >= TURN_MS;
         if (!keeps && (!busy || turnIsOver)) {
-            restsUntil = busy ? now + REST_MS : now;
+            // On a slow database, a relay that cannot deliver would be back before any other.
+            long forOthers = troubled && !movedInTurn ? STATEMENTS_TO_TAKE * statementMs : 0;
+            restsUntil = now + (busy ? REST_MS : 0) + Math.min(forOthers, PATIENCE_MS);
             claim.change(troubled == (role == Role.TAKER) ? State.IDLE : State.FREE, now);
         } else if (hasRows && claim.isRenewalDue(now)) {
             claim.change(holder(), now);

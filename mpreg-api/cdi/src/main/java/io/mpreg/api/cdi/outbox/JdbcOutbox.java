@@ -47,6 +47,7 @@ public final class JdbcOutbox {
     private final OutboxRelay relay;
     private final OutboxRelay.Receiver receiver;
     private final RelayLoop loop;
+    private final RelayLoop watchLoop;
     private final MonitorLoop monitor;
     private final AtomicBoolean running = new AtomicBoolean();
 
@@ -119,6 +120,7 @@ public final class JdbcOutbox {
                         settings.takeoverIsSet());
         this.receiver = new RelayNode(node);
         this.loop = new RelayLoop(application.context(), this::step);
+        this.watchLoop = new RelayLoop(application.context(), this::watch);
         OutboxSearcher searcher = new OutboxSearcher(database, table, this::runInContext);
         this.monitor =
                 node.monitor(
@@ -178,6 +180,7 @@ public final class JdbcOutbox {
     public void start() {
         if (running.compareAndSet(false, true)) {
             loop.start(threads);
+            watchLoop.start(threads);
             monitor.start();
         }
     }
@@ -188,6 +191,7 @@ public final class JdbcOutbox {
             memory.requireSearch();
             // The last report tells what the last step of the relay has left.
             loop.stop();
+            watchLoop.stop();
             monitor.stop();
         }
     }
@@ -323,6 +327,11 @@ public final class JdbcOutbox {
             return 0;
         }
         return connected ? relay.pauseMs() : Long.MAX_VALUE;
+    }
+
+    private long watch() {
+        relay.watch();
+        return RelayLoop.POLL_MS;
     }
 
     /* A silent server would keep the locks of a transaction. */

@@ -157,6 +157,13 @@ final class OtherWriters {
                 });
     }
 
+    /** Begins or continues to measure the silence of the writers that have rows. */
+    void lookAtClaims() {
+        watches.values().stream()
+                .filter(watch -> watch.oldest != 0)
+                .forEach(watch -> watch.relay.lookAtClaim());
+    }
+
     /** Relays a batch of each writer that has lost its rows; returns whether there may be more. */
     boolean relay(Receiver node, long now) {
         boolean more = false;

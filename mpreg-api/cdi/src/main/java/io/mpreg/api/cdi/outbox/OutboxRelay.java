@@ -15,6 +15,7 @@ import io.mpreg.wire.transaction.RowDelivery;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -22,15 +23,19 @@ import java.util.function.Supplier;
  * The transfer of committed rows to the node. Each writer's rows have a {@link WriterRelay}: those
  * of this application on this server, and those that it takes over from {@link OtherWriters}.
  *
- * <p><b>Threads.</b> Not thread-safe.
+ * <p><b>Threads.</b> One thread relays. Another may call {@link #watch}.
  */
 final class OutboxRelay {
+    private static final System.Logger LOG = System.getLogger(OutboxRelay.class.getName());
 
     private final RelayParts parts;
     private final WriterRelay own;
     private final OtherWriters others;
-    private long nextReview = Long.MIN_VALUE;
+    private final AtomicBoolean othersInUse = new AtomicBoolean();
+    private volatile boolean relaysOwnRows;
+    private volatile long nextReview = Long.MIN_VALUE;
     private long nextNames = Long.MIN_VALUE;
+    private boolean othersHaveMore;
 
     /**
      * Creates the relay.
@@ -99,18 +104,66 @@ final class OutboxRelay {
                 database.local(parts.parking()::renewAll);
             }
             if (now >= nextReview) {
-                if (others.review(now)) {
-                    own.poll();
-                }
+                withOthers(() -> review(now));
                 nextReview = now + RelayLoop.POLL_MS;
             }
-            boolean more = own.relay(node);
-            return others.relay(node, parts.millis().getAsLong()) || more;
+            boolean more = relayOwnRows(node);
+            othersHaveMore = false;
+            withOthers(() -> othersHaveMore = others.relay(node, parts.millis().getAsLong()));
+            return more || othersHaveMore;
         } catch (MpregStorageException e) {
             own.databaseFailed();
-            others.databaseFailed();
+            withOthers(others::databaseFailed);
             parts.parking().postponeTakeovers();
             throw e;
+        }
+    }
+
+    private boolean relayOwnRows(Receiver node) {
+        relaysOwnRows = true;
+        try {
+            return own.relay(node);
+        } finally {
+            relaysOwnRows = false;
+        }
+    }
+
+    private void review(long now) {
+        if (others.review(now)) {
+            own.poll();
+        }
+    }
+
+    /**
+     * Watches the other writers while the relay is held up by its own rows. The loss of a server
+     * delays deliveries for about as long as its claim must be silent, and the two waits would add
+     * up. It takes no claim, because this server's node may be the one that is cut off.
+     */
+    void watch() {
+        long now = parts.millis().getAsLong();
+        if (relaysOwnRows && now >= nextReview) {
+            nextReview = now + RelayLoop.POLL_MS;
+            withOthers(
+                    () -> {
+                        try {
+                            review(now);
+                            others.lookAtClaims();
+                        } catch (MpregStorageException e) {
+                            others.databaseFailed();
+                            LOG.log(System.Logger.Level.DEBUG, "the other servers go unwatched", e);
+                        }
+                    });
+        }
+    }
+
+    /** Works with the other writers, unless the other thread does. The next round makes up. */
+    private void withOthers(Runnable work) {
+        if (othersInUse.compareAndSet(false, true)) {
+            try {
+                work.run();
+            } finally {
+                othersInUse.set(false);
+            }
         }
     }
 }

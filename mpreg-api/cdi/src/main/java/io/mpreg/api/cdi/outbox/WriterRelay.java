@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *
  * <p>A batch comes from {@link RowsInMemory} while no earlier row is left in the table.
  *
- * <p><b>Threads.</b> Not thread-safe.
+ * <p><b>Threads.</b> Not thread-safe, except for {@link #poll}.
  */
 final class WriterRelay {
     private static final System.Logger LOG = System.getLogger(OutboxRelay.class.getName());
@@ -59,7 +59,7 @@ final class WriterRelay {
     private long claimPauseMs;
 
     /** Whether the next batch comes from the table even if memory has all own rows. */
-    private boolean polls;
+    private volatile boolean polls;
 
     /** Whether the table may have rows that must go before those in memory. */
     private boolean behind = true;
@@ -92,6 +92,7 @@ final class WriterRelay {
         this.turns =
                 new ClaimTurns(
                         claim,
+                        parts.millis(),
                         foreign.isPresent() ? Role.TAKER : own,
                         Math.min(ClaimTurns.PATIENCE_MS, Millis.of(parts.table().takeover())));
         this.due = new DueRows(rows, parts.millis());
@@ -121,6 +122,11 @@ final class WriterRelay {
     /** Notes that the database was away, so that the holder of the claim could not renew it. */
     void databaseFailed() {
         claim.forgetLook();
+    }
+
+    /** Reads the claim without taking it, so that its silence counts from now at the latest. */
+    void lookAtClaim() {
+        claim.look(parts.millis().getAsLong());
     }
 
     /** Shows a sign of life without delivering, so that no other relay takes the rows. */
@@ -275,6 +281,7 @@ final class WriterRelay {
         }
         if (!transfer.finished().isEmpty()) {
             lastProgress = now;
+            turns.moved();
             transfer.finished().forEach(due::finished);
         }
         if (!transfer.refusals().isEmpty() && due.isCrowded()) {

@@ -38,6 +38,9 @@ public final class MemoryTransactions implements RelayClient {
 
     public final Map<Ulid, List<DeferredOperation>> prepared = new ConcurrentHashMap<>();
 
+    /** Runs at the start of each delivery, on the thread of its relay. */
+    public volatile Runnable beforeDelivery = () -> {};
+
     public TransactionClient client() {
         return Partial.of(TransactionClient.class, this);
     }
@@ -73,6 +76,7 @@ public final class MemoryTransactions implements RelayClient {
     }
 
     Map<Ulid, MpregException> deliver(List<DeferredOperation> operations) {
+        beforeDelivery.run();
         request("deliver", " " + operations.size());
 
         Map<Ulid, MpregException> refused = new HashMap<>();

@@ -12,6 +12,9 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +58,34 @@ class JoiningWithOutboxTest extends TransactionFixture {
         assertThat(atNode.requests).containsOnlyOnce("check q");
         atNode.failures.clear();
         assertThat(atNode.awaitDelivery()).isEqualTo("q 1");
+    }
+
+    @Test
+    void theOtherServersAreWatchedWhileADeliveryWaits() throws Exception {
+        start(OUTBOX);
+        CompletableFuture<Boolean> watched = new CompletableFuture<>();
+        Callable<Connection> pool = server.pool;
+        atNode.beforeDelivery =
+                () -> {
+                    server.pool =
+                            () -> {
+                                if (isCalledBy("OtherWriters")) {
+                                    watched.complete(true);
+                                }
+                                return pool.call();
+                            };
+                    watched.completeOnTimeout(false, 20, TimeUnit.SECONDS).join();
+                };
+
+        committed(() -> mpreg.queues().send("q", 1));
+
+        assertThat(atNode.awaitDelivery()).isEqualTo("q 1");
+        assertThat(watched).isCompletedWithValue(true);
+    }
+
+    private static boolean isCalledBy(String type) {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(one -> one.getClassName().endsWith(type)));
     }
 
     @Test

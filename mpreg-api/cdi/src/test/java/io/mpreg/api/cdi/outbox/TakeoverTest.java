@@ -14,11 +14,13 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.wire.transaction.DeliveryStamp;
 import io.mpreg.wire.transaction.RowDelivery;
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -121,6 +123,81 @@ class TakeoverTest extends OutboxFixture {
         assertThat(node.delivered).as("a plain publication waits a minute").hasSize(1);
         run(2, relay);
         assertThat(node.delivered).containsExactly("q 1", "PUBLISH plain");
+    }
+
+    @Test
+    void theSilenceOfAClaimCountsWhileTheRelayWaitsForItsNode() {
+        write(there, "q", 1);
+        relayThere.keep();
+        write(table, "q", 2);
+        Node failingOver =
+                stamped(
+                        delivery -> {
+                            for (int second = 0; second < 6 && deliveries.size() == 1; second++) {
+                                now.addAndGet(1000);
+                                relay.watch();
+                            }
+                            return deliver(Identity.NONE, delivery.operations());
+                        });
+
+        step(relay, failingOver);
+
+        assertThat(node.delivered).containsExactly("q 2", "q 1");
+    }
+
+    @Test
+    void aRelayThatWaitsForItsNodeLeavesOthersTheirClaims() {
+        write(there, "q", 1);
+        relayThere.keep();
+        write(table, "q", 2);
+        Node cutOff =
+                stamped(
+                        delivery -> {
+                            for (int second = 0; second < 20; second++) {
+                                now.addAndGet(1000);
+                                relay.watch();
+                            }
+                            drain(relayThere);
+                            return Map.of();
+                        });
+
+        step(relay, cutOff);
+
+        assertThat(node.delivered).containsExactly("q 1");
+        assertThat(deliveries).hasSize(1);
+    }
+
+    @Test
+    void onASlowDatabaseAServerThatCannotDeliverLeavesOthersTheTimeToTakeItsRows() {
+        IntStream.range(0, 3).forEach(i -> write(there, "q" + i, i));
+        Callable<Connection> pool = server.pool;
+        server.pool =
+                () -> {
+                    now.addAndGet(200);
+                    return pool.call();
+                };
+        List<Long> tries = new ArrayList<>();
+        Node cutOff =
+                stamped(
+                        delivery -> {
+                            tries.add(now.get());
+                            return refuse(
+                                    delivery.operations(),
+                                    MpregException.of(ErrorCode.UNAVAILABLE, "no majority"));
+                        });
+
+        for (int steps = 0; steps < 40; steps++) {
+            step(relayThere, cutOff);
+            now.addAndGet(100);
+        }
+
+        assertThat(
+                        IntStream.range(1, tries.size())
+                                .mapToLong(i -> (tries.get(i) - tries.get(i - 1)) / 200)
+                                .max()
+                                .orElseThrow())
+                .as("the statements that another relay can run between two turns")
+                .isBetween(16L, 30L);
     }
 
     @Test
