@@ -91,12 +91,13 @@ public final class LedgerRun {
             LedgerFault fault = left.remove(random.nextInt(left.size()));
             findings.begin(fault);
             pauses.begin();
+            int delays = site.databaseDelays();
             try {
                 make(fault);
             } finally {
                 partners.recover();
             }
-            judge(fault);
+            judge(fault, site.databaseDelays() > delays ? 2 : 1);
             if (fault == LedgerFault.STANDBY) {
                 break;
             }
@@ -104,7 +105,7 @@ public final class LedgerRun {
         return findings;
     }
 
-    private void judge(LedgerFault fault) throws Exception {
+    private void judge(LedgerFault fault, int atOnce) throws Exception {
         // Forgotten work never comes, so a longer wait would only cost time.
         Duration limit = fault == LedgerFault.STANDBY ? AFTER_FAILOVER : Traffic.PATIENCE;
         traffic.post(Entry.PARTNERS);
@@ -120,7 +121,7 @@ public final class LedgerRun {
                         (kind, pause) -> {
                             findings.measure("pause_" + kind + "_ms", pause.toMillis());
                             if (fault.needsFailover()) {
-                                Pauses.violation(kind, pause).ifPresent(findings::add);
+                                Pauses.violation(kind, pause, atOnce).ifPresent(findings::add);
                             }
                         });
     }

@@ -39,13 +39,18 @@ final class Pauses {
         this.clock = clock;
     }
 
-    /** Judges a pause. One that is longer by a step's timeout has a rule of its own. */
-    static Optional<Violation> violation(Kind kind, Duration pause) {
-        if (pause.compareTo(LIMIT) <= 0) {
+    /**
+     * Judges a pause. One that is longer by a step's timeout has a rule of its own.
+     *
+     * @param faults 2 if the database was slow or away too, which doubles the limit
+     */
+    static Optional<Violation> violation(Kind kind, Duration pause, int faults) {
+        Duration limit = LIMIT.multipliedBy(faults);
+        if (pause.compareTo(limit) <= 0) {
             return Optional.empty();
         }
         Duration rest = pause.minus(STEP_TIMEOUT);
-        boolean timedOut = kind == Kind.STEP && !rest.isNegative() && rest.compareTo(LIMIT) <= 0;
+        boolean timedOut = kind == Kind.STEP && !rest.isNegative() && rest.compareTo(limit) <= 0;
         return Optional.of(
                 new Violation(
                         timedOut ? "paused for a timeout" : "paused",

@@ -112,6 +112,11 @@ public interface Site {
     /** Returns the time in which the outbox rows of a lost server must reach their targets. */
     Duration takeoverLimit();
 
+    /** Returns the number of faults so far in which the database was slow or away too. */
+    default int databaseDelays() {
+        return 0;
+    }
+
     /** Lets a weekend pass, or as much of it as the site can afford. */
     void passWeekend() throws InterruptedException;
 

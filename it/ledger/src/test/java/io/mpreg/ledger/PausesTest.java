@@ -40,8 +40,14 @@ class PausesTest {
         "CONSUMER, 34, paused"
     })
     void onlyAStepHasTheRuleOfItsTimeout(Kind kind, int seconds, @Nullable String rule) {
-        assertThat(Pauses.violation(kind, Duration.ofSeconds(seconds)).map(Violation::rule))
+        assertThat(Pauses.violation(kind, Duration.ofSeconds(seconds), 1).map(Violation::rule))
                 .isEqualTo(Optional.ofNullable(rule));
+    }
+
+    @Test
+    void aFaultOfTheDatabaseDoublesTheLimit() {
+        assertThat(Pauses.violation(Kind.CONSUMER, Duration.ofSeconds(30), 2)).isEmpty();
+        assertThat(Pauses.violation(Kind.CONSUMER, Duration.ofSeconds(31), 2)).isPresent();
     }
 
     @Test

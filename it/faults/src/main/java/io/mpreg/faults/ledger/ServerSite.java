@@ -204,6 +204,11 @@ final class ServerSite implements Site, AutoCloseable {
     }
 
     @Override
+    public int databaseDelays() {
+        return rig.databaseDelays();
+    }
+
+    @Override
     public void passWeekend() throws InterruptedException {
         pass(weekend);
     }

@@ -192,6 +192,11 @@ public final class Rig implements Closeable {
         }
     }
 
+    /** Returns the number of takeovers so far at which the database was slow or away. */
+    public int databaseDelays() {
+        return database == null ? 0 : database.delays();
+    }
+
     public RigPlan plan() {
         return plan;
     }

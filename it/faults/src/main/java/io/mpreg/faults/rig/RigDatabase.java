@@ -36,6 +36,7 @@ final class RigDatabase implements Closeable {
     private List<DatabaseFault> faults = List.of(DatabaseFault.NONE);
     private Consumer<String> progress = line -> {};
     private int takeovers;
+    private int delays;
 
     /** Takes the database of the applications, or starts PostgreSQL if they have none. */
     RigDatabase(Path root, RigPlan plan, Optional<Database> ofApplications) throws IOException {
@@ -83,6 +84,11 @@ final class RigDatabase implements Closeable {
         return faults.get(takeovers % faults.size());
     }
 
+    /** Returns the number of takeovers at which it was slow or away. */
+    int delays() {
+        return delays;
+    }
+
     void beforeStrike() throws IOException {
         if (due() == DatabaseFault.SLOW) {
             network.delay(SLOW_ONE_WAY);
@@ -95,6 +101,7 @@ final class RigDatabase implements Closeable {
 
     void afterTakeover(RigNode holder) throws IOException, InterruptedException {
         progress.accept(holder + " has taken over; fault of the database: " + due().label());
+        delays += due() == DatabaseFault.SLOW || due() == DatabaseFault.AWAY ? 1 : 0;
         switch (due()) {
             case SLOW, NONE -> {}
             case AWAY -> {
