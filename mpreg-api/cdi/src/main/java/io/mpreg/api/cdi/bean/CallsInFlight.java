@@ -27,8 +27,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallsInFlight {
 
-    /** The interval at which a thread that waits for a future looks for the end of the stop. */
-    private static final long POLL_MS = 500;
+    /**
+     * The interval at which a thread that waits for a plain future looks for the end of the stop.
+     * It exceeds the two seconds of sleep after which the test kit counts a thread as blocked.
+     */
+    private static final long POLL_MS = 4000;
 
     private final AtomicInteger calls = new AtomicInteger();
     private final ReentrantLock lock = new ReentrantLock();
