@@ -36,6 +36,7 @@ public final class TrackedRegistration<R extends Registration> {
     private final String description;
     private final Registrar<R> registrar;
     private final ReentrantLock lock = new ReentrantLock();
+    private final SharedAttempt<AttachedNode> attempts = new SharedAttempt<>();
     private final AtomicBoolean open = new AtomicBoolean(true);
     private volatile @Nullable Registered<R> registered;
     private volatile boolean abandoned;
@@ -164,6 +165,15 @@ public final class TrackedRegistration<R extends Registration> {
      * @return false if the node is no longer current
      */
     boolean registerWith(AttachedNode node, Predicate<AttachedNode> isCurrent) {
+        return lock.isHeldByCurrentThread()
+                ? register(node, isCurrent)
+                : attempts.run(
+                        node,
+                        other -> other.isSame(node) && isCurrent.test(node) && !isAt(node),
+                        () -> register(node, isCurrent));
+    }
+
+    private boolean register(AttachedNode node, Predicate<AttachedNode> isCurrent) {
         lock.lock();
         try {
             if (!isCurrent.test(node)) {

@@ -1,6 +1,7 @@
 package io.mpreg.api.cdi.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Attachment;
 import io.mpreg.api.ErrorCode;
@@ -15,7 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TrackedRegistrationTest {
 
@@ -63,6 +70,50 @@ class TrackedRegistrationTest {
         assertThat(tracked.registerWith(first, second::isSame)).isFalse();
         assertThat(registered).containsExactly("first");
         assertThat(tracked.isAt(second)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UNAVAILABLE, 1", "FORBIDDEN, 4"})
+    void thoseWhoWaitForAnAttemptShareItsOutage(ErrorCode code, int expected) throws Exception {
+        AtomicInteger attempts = new AtomicInteger();
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        TrackedRegistration<Registration> tracked =
+                TrackedRegistration.ofDeclaration(
+                        "a group",
+                        client -> {
+                            attempts.incrementAndGet();
+                            answer.join();
+                            throw MpregException.of(code, "not now");
+                        });
+        AttachedNode node = reached();
+        List<FutureTask<Boolean>> senders = new ArrayList<>();
+        List<Object> blockers = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            senders.add(new FutureTask<>(() -> tracked.registerWith(node, node::isSame)));
+            blockers.add(startUntilParked(senders.get(i)));
+        }
+
+        answer.complete(null);
+
+        for (FutureTask<Boolean> sender : senders) {
+            assertThatThrownBy(sender::get).cause().hasMessageContaining("not now");
+        }
+        assertThat(attempts).hasValue(expected);
+        assertThat(blockers)
+                .as("the test kit lets time pass only beside a wait for a future")
+                .hasOnlyElementsOfType(ForkJoinPool.ManagedBlocker.class);
+    }
+
+    private static Object startUntilParked(Runnable work) throws InterruptedException {
+        Thread thread = new Thread(work);
+        thread.start();
+        Object blocker = null;
+        while (blocker == null) {
+            assertThat(thread.isAlive()).isTrue();
+            Thread.sleep(1);
+            blocker = LockSupport.getBlocker(thread);
+        }
+        return blocker;
     }
 
     @Test
