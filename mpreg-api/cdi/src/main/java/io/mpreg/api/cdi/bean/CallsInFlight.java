@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,17 +28,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallsInFlight {
 
-    /**
-     * The interval at which a thread that waits for a plain future looks for the end of the stop.
-     * It exceeds the two seconds of sleep after which the test kit counts a thread as blocked.
-     */
-    private static final long POLL_MS = 4000;
-
     private final AtomicInteger calls = new AtomicInteger();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition idle = lock.newCondition();
 
-    /** The actions that fail the open stages. */
+    /** The actions that fail the open stages, and end the waits for futures. */
     private final Set<Runnable> stages = ConcurrentHashMap.newKeySet();
 
     /** The waits that the stop ends. */
@@ -134,16 +129,36 @@ public final class CallsInFlight {
 
     /** Waits for a method's future until the calls are abandoned, and throws its failure. */
     public @Nullable Object valueOf(Future<?> future) throws Exception {
-        while (!abandoned || future.isDone()) {
+        // Only an interrupt ends a wait for a plain future. A task keeps it from coming late.
+        FutureTask<@Nullable Object> wait = new FutureTask<>(() -> outcome(future));
+        Runnable end = () -> wait.cancel(true);
+        stages.add(end);
+        if (!abandoned) {
+            wait.run();
+        }
+        stages.remove(end);
+        if (wait.isCancelled()) {
+            Thread.interrupted();
+        } else if (wait.isDone()) {
+            return outcome(wait);
+        }
+        if (future.isDone()) {
+            return outcome(future);
+        }
+        throw stopped();
+    }
+
+    private static @Nullable Object outcome(Future<?> future) throws Exception {
+        while (true) {
             try {
-                return future.get(POLL_MS, TimeUnit.MILLISECONDS);
+                // The test kit gives a timed wait longer to end before it counts as blocked.
+                return future.get(1, TimeUnit.DAYS);
             } catch (TimeoutException e) {
                 // The method's own limit is the time-out of its delivery or call.
             } catch (ExecutionException e) {
                 throw e.getCause() == null ? e : BeanInvoker.unwrap(e.getCause());
             }
         }
-        throw stopped();
     }
 
     /**
