@@ -6,6 +6,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -13,16 +14,18 @@ import io.mpreg.api.transaction.EarlyOperations;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.queue.ConsumerForms;
 import io.mpreg.wire.queue.QueueForms;
+import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.topic.TopicForms;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A queue, binding, group or persistent name that an application asks for before its node has
- * joined. It is stored as an {@linkplain EarlyOperations early} publication, so it lasts as long as
- * the messages that rely on it, and keeps its place among them.
+ * A queue, binding, group, persistent name or function's queue that an application asks for before
+ * its node has joined. It is stored as an {@linkplain EarlyOperations early} publication, so it
+ * lasts as long as the messages that rely on it, and keeps its place among them.
  *
  * @param request the JSON of the protocol's request for it
  */
@@ -34,7 +37,8 @@ public record EarlyDeclaration(Kind kind, Payload request) {
         QUEUE,
         BINDING,
         GROUP,
-        NAME;
+        NAME,
+        FUNCTION;
 
         private final String topic = PREFIX + name().toLowerCase(Locale.ROOT);
     }
@@ -59,6 +63,17 @@ public record EarlyDeclaration(Kind kind, Payload request) {
 
     public static EarlyDeclaration of(SubscriptionSpec persistent) {
         return of(Kind.NAME, TopicForms.SPEC, persistent);
+    }
+
+    /** Returns the declaration of the queue that collects the topics of a function. */
+    public static EarlyDeclaration of(FunctionSpec function) {
+        FunctionSpec bare =
+                FunctionSpec.named(function.name())
+                        .topics(function.topics().toArray(String[]::new));
+        return of(
+                Kind.FUNCTION,
+                RpcForms.REGISTER.request(),
+                function.publishTo().map(bare::publishTo).orElse(bare));
     }
 
     private static <T> EarlyDeclaration of(Kind kind, Form<T> form, T value) {
@@ -100,17 +115,31 @@ public record EarlyDeclaration(Kind kind, Payload request) {
         return read(TopicForms.SPEC);
     }
 
+    public FunctionSpec asFunction() {
+        return read(RpcForms.REGISTER.request());
+    }
+
     private <T> T read(Form<T> form) {
         return form.fromBytes(request.text().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns the queue that it concerns; empty for a persistent name. */
+    /** Returns the queue that it concerns; empty for a persistent name or a function. */
     public Optional<String> queue() {
         return switch (kind) {
             case QUEUE -> Optional.of(asQueue().name());
             case BINDING -> Optional.of(asBinding().queue());
             case GROUP -> Optional.of(asGroup().queue());
-            case NAME -> Optional.empty();
+            case NAME, FUNCTION -> Optional.empty();
+        };
+    }
+
+    /** Returns the patterns of the topics that it receives. */
+    public List<String> patterns() {
+        return switch (kind) {
+            case QUEUE, GROUP -> List.of();
+            case BINDING -> asBinding().patterns();
+            case NAME -> asName().patterns();
+            case FUNCTION -> List.copyOf(asFunction().topics());
         };
     }
 
@@ -120,6 +149,7 @@ public record EarlyDeclaration(Kind kind, Payload request) {
             case QUEUE -> "the creation of queue " + asQueue().name();
             case BINDING -> "the binding of queue " + asBinding().queue();
             case GROUP -> "a consumer group of queue " + asGroup().queue();
+            case FUNCTION -> "the queue of function " + asFunction().name();
             case NAME ->
                     "the persistent name "
                             + asName().durable()

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -115,5 +116,10 @@ record SystemTargets(DeferredPublications topics, CacheEngine cache, RpcEngine r
     @Override
     public void declare(ClientContext context, SubscriptionSpec name) {
         topics.declare(context, name);
+    }
+
+    @Override
+    public void declare(ClientContext context, FunctionSpec function) {
+        rpc.declare(context, function);
     }
 }

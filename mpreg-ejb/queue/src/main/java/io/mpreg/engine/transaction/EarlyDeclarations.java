@@ -66,6 +66,7 @@ final class EarlyDeclarations {
             case BINDING -> queues.client(sender).bind(declaration.asBinding());
             case GROUP -> addGroup(sender, declaration.asGroup());
             case NAME -> targets.declare(sender, declaration.asName());
+            case FUNCTION -> targets.declare(sender, declaration.asFunction());
         }
     }
 

@@ -2,6 +2,7 @@ package io.mpreg.engine.transaction;
 
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -51,4 +52,7 @@ public interface OperationTargets {
 
     /** Creates a persistent name without a subscriber, unless it exists. */
     void declare(ClientContext context, SubscriptionSpec name);
+
+    /** Creates the queue of a function with topics without a provider, unless it exists. */
+    void declare(ClientContext context, FunctionSpec function);
 }

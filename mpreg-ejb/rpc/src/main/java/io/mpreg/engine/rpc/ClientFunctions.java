@@ -64,8 +64,7 @@ final class ClientFunctions {
 
     private record Provided(String function, Version version) {}
 
-    private void authorize(FunctionSpec spec) {
-        Permissions permissions = owner.permissions();
+    private static void authorize(Permissions permissions, FunctionSpec spec) {
         permissions.authorize(Action.REGISTER, spec.name());
         spec.topics().stream().map(TopicPattern::of).forEach(permissions::authorizeSubscription);
         spec.publishTo().ifPresent(topic -> permissions.authorize(Action.PUBLISH, topic));
@@ -118,16 +117,13 @@ final class ClientFunctions {
             Consumer<MpregException> revoked) {
         return WatchedFunction.open(
                 owner.permissions(),
-                () -> authorize(spec),
+                () -> authorize(owner.permissions(), spec),
                 () -> provide(spec, options, handler),
                 why -> revoked.accept(withdrawn(spec, why)));
     }
 
-    private Registration provide(
-            FunctionSpec spec, ProviderOptions options, FunctionHandler handler) {
-        if (requests.isClosed()) {
-            throw OpenRequests.stopping();
-        }
+    /** Checks a function, and that a client may provide it. */
+    static FunctionDescriptor admit(ClientContext owner, FunctionSpec spec) {
         FunctionDescriptor descriptor = FunctionDescriptor.of(spec);
         if (TopicName.of(spec.name()).isControl()
                 && owner.caller().origin() != Caller.Origin.NODE) {
@@ -141,10 +137,19 @@ final class ClientFunctions {
                                     + "': only the node provides functions below 'mpreg.'",
                             "function");
         }
-        Permissions permissions = owner.permissions();
-        authorize(spec);
+        authorize(owner.permissions(), spec);
         spec.publishTo()
                 .ifPresent(topic -> owner.gate().admitPublish(owner.caller(), TopicName.of(topic)));
+        return descriptor;
+    }
+
+    private Registration provide(
+            FunctionSpec spec, ProviderOptions options, FunctionHandler handler) {
+        if (requests.isClosed()) {
+            throw OpenRequests.stopping();
+        }
+        FunctionDescriptor descriptor = admit(owner, spec);
+        Permissions permissions = owner.permissions();
         Provided entry = new Provided(descriptor.name(), descriptor.version());
         if (!provided.add(entry)) {
             throw MpregException.of(

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc;
 
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.rpc.FunctionReport;
+import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.UnstartedFlows;
 import io.mpreg.engine.alert.Alerts;
@@ -364,6 +365,12 @@ public final class RpcEngine implements AutoCloseable {
     /** Publishes the end of every command from now on, even if its request has progress off. */
     public void publishCommandEnds() {
         waits.publishCommandEnds();
+    }
+
+    /** Lets a function collect its topics before it has a provider, if the client could be one. */
+    public void declare(ClientContext context, FunctionSpec function) {
+        ClientFunctions.admit(context, function);
+        topics.declare(function);
     }
 
     /** Fails as the submission of a durable request would fail now, and stores nothing. */

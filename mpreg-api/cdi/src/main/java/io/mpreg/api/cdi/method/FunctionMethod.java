@@ -130,10 +130,7 @@ record FunctionMethod(
 
     @Override
     public Prerequisite addTo(Prerequisites all) {
-        return all.addReceiver(
-                DefinitionErrors.name(signature.method()),
-                Optional.of(annotation.value()),
-                List.of(annotation.topics()));
+        return all.addFunction(DefinitionErrors.name(signature.method()), withTopics());
     }
 
     @Override
@@ -170,9 +167,17 @@ record FunctionMethod(
                 });
     }
 
+    private FunctionSpec withTopics() {
+        FunctionSpec spec = FunctionSpec.named(annotation.value());
+        if (annotation.topics().length > 0) {
+            spec = spec.topics(annotation.topics());
+        }
+        return annotation.publishTo().isEmpty() ? spec : spec.publishTo(annotation.publishTo());
+    }
+
     private FunctionSpec spec(boolean dev) {
         FunctionSpec spec =
-                FunctionSpec.named(annotation.value())
+                withTopics()
                         .version(annotation.version())
                         .resources(annotation.resources())
                         .tags(annotation.tags())
@@ -183,12 +188,6 @@ record FunctionMethod(
                         .result(signature.method().getGenericReturnType().getTypeName());
         for (MethodSignature.PayloadParameter parameter : signature.payloads()) {
             spec = spec.parameter(parameter.name(), parameter.type().getTypeName());
-        }
-        if (annotation.topics().length > 0) {
-            spec = spec.topics(annotation.topics());
-        }
-        if (!annotation.publishTo().isEmpty()) {
-            spec = spec.publishTo(annotation.publishTo());
         }
         Optional<Duration> kept = DurationText.parse(annotation.cacheFor());
         if (kept.isPresent() && guard.allowed().isPresent()) {

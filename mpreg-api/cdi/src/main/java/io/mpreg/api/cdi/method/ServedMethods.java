@@ -182,7 +182,10 @@ public final class ServedMethods {
             // It ends with the client, so the node never sees these methods without it.
             all.add(
                     ReceiverAnnouncement.tracked(
-                            node.application().identity(), found, node.receivers().durable()));
+                            node.application().identity(),
+                            found,
+                            node.receivers().durable(),
+                            node.prerequisites().foreign()));
         }
         for (TopicObserver observer : observers) {
             Class<?> type = observer.observer().getBeanClass();

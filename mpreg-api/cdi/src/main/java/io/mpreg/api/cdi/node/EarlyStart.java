@@ -139,11 +139,16 @@ public final class EarlyStart {
         if (count == delivered) {
             return false;
         }
-        if (join.deliverMessages() && !join.lacksBindings()) {
+        if (isInForce()) {
             delivered = count;
             return false;
         }
         return cannotRoute(target) || join.delays(target);
+    }
+
+    /** Returns whether the node has met its cluster, and has carried out all that it has stored. */
+    boolean isInForce() {
+        return join.deliverMessages() && !join.lacksBindings();
     }
 
     /** Creates a queue now, or later; then it counts as new. */
@@ -282,6 +287,10 @@ public final class EarlyStart {
             declaration.queue().ifPresent(this::declareAnnotated);
         }
         write(declaration, actor);
+        // A relay would make that of a user with the rights of the application.
+        if (actor.isNone()) {
+            node.prerequisites().addStored(declaration);
+        }
     }
 
     /* No sooner than needed, because startup code may create the same queue with settings that an annotation cannot give. */

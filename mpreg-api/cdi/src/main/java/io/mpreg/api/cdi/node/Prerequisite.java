@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.node;
 import io.mpreg.api.MpregException;
 import io.mpreg.client.Receiver;
 import io.mpreg.wire.name.SegmentMatcher;
+import io.mpreg.wire.transaction.EarlyDeclaration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -59,6 +60,16 @@ public final class Prerequisite {
         this.patterns = patterns;
         this.durable = declaration != null;
         this.registration = declaration;
+    }
+
+    /** Returns the prerequisite of the messages that a declaration receives. */
+    static Prerequisite of(EarlyDeclaration declaration, @Nullable TrackedRegistration<?> making) {
+        return new Prerequisite(
+                making == null ? declaration.description() : making.description(),
+                declaration.queue().filter(any -> declaration.patterns().isEmpty()),
+                Optional.empty(),
+                declaration.patterns(),
+                making);
     }
 
     /** Returns the attachment of a consumer to this group. */

@@ -9,6 +9,7 @@ import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -16,8 +17,6 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.client.Receiver;
 import io.mpreg.client.Receivers;
-import io.mpreg.wire.name.SegmentMatcher;
-import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.EarlyDeclaration;
 import io.mpreg.wire.transaction.RowDelivery;
 import java.time.Duration;
@@ -25,11 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The declarations that an application's messages must not overtake, until a node has answered each
@@ -49,34 +46,39 @@ public final class Prerequisites implements Receivers.Channels {
     /** The details of the failure for a queue that exists, but has no owner now. */
     private static final List<String> OWNER_IS_AWAY = List.of("queue", "retryAfterMs");
 
-    private static final Set<Guarantee> FOR_THE_ATTACHED =
-            Set.of(Guarantee.FIRE_AND_FORGET, Guarantee.BROADCAST, Guarantee.QUORUM);
-
     private final NodeTracker node;
     private final Queue<Prerequisite> pending = new ConcurrentLinkedQueue<>();
-    private final Set<QueueBinding> bindings = ConcurrentHashMap.newKeySet();
+    private final MessageNeeds needs = new MessageNeeds();
+    private final UnmadeDeclarations unmade;
+    private final ForeignDeclarations foreign;
 
     Prerequisites(NodeTracker node) {
         this.node = node;
+        this.unmade = new UnmadeDeclarations(node, needs);
+        this.foreign = new ForeignDeclarations(node, needs);
+    }
+
+    public UnmadeDeclarations unmade() {
+        return unmade;
+    }
+
+    public ForeignDeclarations foreign() {
+        return foreign;
     }
 
     /** Adds a binding, with the settings for its queue if that may be created. */
     public void addBinding(
             Optional<QueueSpec> queue, QueueBinding binding, TrackedRegistration<?> declaration) {
         queue.map(EarlyDeclaration::of).ifPresent(node.early()::expect);
-        expect(binding);
-        add(
-                new Prerequisite(
-                        declaration.description(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        binding.patterns(),
-                        declaration));
+        unmade.addQueue(binding.queue(), queue);
+        expect(binding, add(Prerequisite.of(EarlyDeclaration.of(binding), declaration)));
     }
 
-    private void expect(QueueBinding binding) {
-        node.early().expect(EarlyDeclaration.of(binding));
-        bindings.add(binding);
+    private void expect(QueueBinding binding, Prerequisite maker) {
+        EarlyDeclaration declaration = EarlyDeclaration.of(binding);
+        node.early().expect(declaration);
+        needs.add(binding);
+        unmade.add(declaration, maker);
     }
 
     /** Adds a consumer and its group, with the settings for its queue if that may be created. */
@@ -89,24 +91,25 @@ public final class Prerequisites implements Receivers.Channels {
                     node.early().expect(EarlyDeclaration.of(spec));
                     node.early().expect(group);
                 });
-        Prerequisite declared =
-                new Prerequisite(
-                        group.description(),
-                        Optional.of(consumer.queue()),
-                        Optional.empty(),
-                        List.of(),
-                        TrackedRegistration.ofDeclaration(
-                                group.description(),
-                                client -> declareGroup(client, group, opener)));
-        add(declared);
-        return add(declared.consumer());
+        unmade.addQueue(consumer.queue(), queue);
+        return add(addReceiver(group, client -> declareGroup(client, group, opener)).consumer());
+    }
+
+    private Prerequisite addReceiver(EarlyDeclaration receiver, Consumer<MpregClient> declare) {
+        Prerequisite one =
+                Prerequisite.of(
+                        receiver,
+                        TrackedRegistration.ofDeclaration(receiver.description(), declare));
+        unmade.add(receiver, one);
+        foreign.addOwn(receiver, one);
+        return add(one);
     }
 
     private void declareGroup(MpregClient client, EarlyDeclaration group, Receivers.Opener opener) {
         try {
             opener.open(client.queues(), group.asGroup()).close();
         } catch (MpregUnavailableException e) {
-            if (!e.details().keySet().containsAll(OWNER_IS_AWAY)) {
+            if (!isOwnerAway(e)) {
                 throw e;
             }
             // A send may park meanwhile. The node knows without the owner whether the group exists.
@@ -114,19 +117,36 @@ public final class Prerequisites implements Receivers.Channels {
         }
     }
 
+    static boolean isOwnerAway(MpregUnavailableException failure) {
+        return failure.details().keySet().containsAll(OWNER_IS_AWAY);
+    }
+
     /** Adds a persistent name. */
     public Prerequisite addName(SubscriptionSpec persistent) {
         EarlyDeclaration name = EarlyDeclaration.of(persistent);
         node.early().expect(name);
-        return add(
-                new Prerequisite(
-                        name.description(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        persistent.patterns(),
-                        TrackedRegistration.ofDeclaration(
-                                name.description(),
-                                client -> node.early().declareNow(client, name))));
+        return addReceiver(name, client -> node.early().declareNow(client, name));
+    }
+
+    /** Adds a function, whose topics a node can collect before its registration. */
+    public Prerequisite addFunction(String name, FunctionSpec spec) {
+        Prerequisite one = addReceiver(name, Optional.of(spec.name()), List.copyOf(spec.topics()));
+        if (!spec.topics().isEmpty()) {
+            unmade.add(EarlyDeclaration.of(spec), one);
+            foreign.addOwn(EarlyDeclaration.of(spec), one);
+        }
+        return one;
+    }
+
+    /**
+     * Adds a declaration of startup code that its node has only stored. That node holds back the
+     * rows for it, but another one would not.
+     */
+    void addStored(EarlyDeclaration declaration) {
+        Prerequisite one = Prerequisite.of(declaration, null);
+        one.settle();
+        unmade.addStored(declaration);
+        foreign.addOwn(declaration, one);
     }
 
     /** Adds a function or subscriber, which exists only by its registration. */
@@ -142,9 +162,10 @@ public final class Prerequisites implements Receivers.Channels {
             ConsumerSpec consumer,
             Optional<QueueBinding> binding,
             Receivers.Opener opener) {
-        addConsumer(Optional.of(QueueSpec.named(consumer.queue())), consumer, opener)
-                .metBy(channel);
-        binding.ifPresent(this::expect);
+        Prerequisite reader =
+                addConsumer(Optional.of(QueueSpec.named(consumer.queue())), consumer, opener);
+        reader.metBy(channel);
+        binding.ifPresent(declared -> expect(declared, reader));
     }
 
     @Override
@@ -175,53 +196,7 @@ public final class Prerequisites implements Receivers.Channels {
     }
 
     private List<Prerequisite> ofQueue(String queue) {
-        return unmet(one -> one.queue.filter(queue::equals).isPresent());
-    }
-
-    /* A message by topic creates no queue, so a missing stream need not stop its other receivers. */
-    private List<Prerequisite> ofTopic(String topic) {
-        return unmet(one -> one.missingStream == null && (one.hears(topic) || isBound(one, topic)));
-    }
-
-    private Stream<QueueBinding> bindingsOf(Prerequisite one) {
-        return bindings.stream().filter(binding -> one.queue.equals(Optional.of(binding.queue())));
-    }
-
-    private boolean isBound(Prerequisite one, String topic) {
-        return bindingsOf(one)
-                .flatMap(binding -> binding.patterns().stream())
-                .anyMatch(pattern -> SegmentMatcher.matches(pattern, topic));
-    }
-
-    private List<Prerequisite> of(DeferredOperation operation) {
-        return switch (operation.kind()) {
-            case SEND -> ofQueue(operation.target());
-            case SEND_VIA, PUBLISH -> ofTopic(operation.target());
-            case CALL -> request(operation).map(this::ofRequest).orElse(List.of());
-            case INVALIDATE -> List.of();
-        };
-    }
-
-    private static Optional<RpcRequest> request(DeferredOperation call) {
-        try {
-            return Optional.of(DeferredCall.request((DeferredOperation.Call) call));
-        } catch (MpregException malformed) {
-            // The node refuses this call for good.
-            return Optional.empty();
-        }
-    }
-
-    /* The node sends the result by itself, perhaps before the application has started. */
-    private List<Prerequisite> ofRequest(RpcRequest request) {
-        List<Prerequisite> needed = new ArrayList<>();
-        request.onEnd().flatMap(EndTarget::queue).map(this::ofQueue).ifPresent(needed::addAll);
-        request.onEnd().flatMap(EndTarget::topic).map(this::ofTopic).ifPresent(needed::addAll);
-        request.commands().forEach(command -> needed.addAll(ofFunction(command.function())));
-        return needed;
-    }
-
-    private List<Prerequisite> ofFunction(String function) {
-        return unmet(one -> one.function.filter(function::equals).isPresent());
+        return unmet(MessageNeeds.ofQueue(queue));
     }
 
     /** Makes the declarations of a queue, or throws if the node cannot take them now. */
@@ -242,7 +217,7 @@ public final class Prerequisites implements Receivers.Channels {
     /** Makes the declarations that hear a topic, or throws if the node cannot take them now. */
     public void meetForTopic(String topic) {
         if (!areMet()) {
-            ofTopic(topic).forEach(this::attemptForSender);
+            unmet(needs.ofTopic(topic)).forEach(this::attemptForSender);
             tryOtherGroups();
         }
     }
@@ -270,13 +245,13 @@ public final class Prerequisites implements Receivers.Channels {
 
     /** Works like {@link #meetForTopic}, but does not fail. */
     public void tryForTopic(String topic) {
-        tryAll(ofTopic(topic)::contains);
+        tryAll(needs.ofTopic(topic));
     }
 
     /** Registers the methods of a function. A failure leaves a call to other providers. */
     public void tryForFunction(String function) {
         if (!areMet()) {
-            tryAll(ofFunction(function)::contains);
+            tryAll(MessageNeeds.ofFunction(function));
         }
     }
 
@@ -289,7 +264,7 @@ public final class Prerequisites implements Receivers.Channels {
         } else if (operation instanceof DeferredOperation.Send) {
             meetForQueue(operation.target());
         } else if (operation instanceof DeferredOperation.Call) {
-            request(operation).ifPresent(this::meetFor);
+            MessageNeeds.request(operation).ifPresent(this::meetFor);
         }
     }
 
@@ -304,14 +279,13 @@ public final class Prerequisites implements Receivers.Channels {
 
     /**
      * Tries the durable declarations of a message for the outbox, and returns whether the node may
-     * check it now. That check would create a missing queue without its declared settings. They
-     * precede the commit, because another version of the application may take the row over.
+     * check it now. That check would create a missing queue without its declared settings.
      */
     public boolean allowCheck(DeferredOperation row) {
         if (areMet() || isPlainPublication(row)) {
             return true;
         }
-        List<Prerequisite> durable = of(row).stream().filter(one -> one.durable).toList();
+        List<Prerequisite> durable = unmet(needs.of(row).and(one -> one.durable));
         tryAll(durable::contains);
         return row instanceof DeferredOperation.Publish
                 || durable.stream().allMatch(Prerequisite::isMet);
@@ -320,11 +294,6 @@ public final class Prerequisites implements Receivers.Channels {
     private static boolean isPlainPublication(DeferredOperation operation) {
         return operation instanceof DeferredOperation.Publish publish
                 && publish.publication().guarantee() == Guarantee.FIRE_AND_FORGET;
-    }
-
-    private static boolean isByTopic(DeferredOperation operation) {
-        return operation instanceof DeferredOperation.SendVia
-                || operation instanceof DeferredOperation.Publish;
     }
 
     /** Makes the bindings on this thread, if the node can take them now. */
@@ -364,40 +333,47 @@ public final class Prerequisites implements Receivers.Channels {
      * Makes the declarations of an outbox's row, and returns the reason why the row has to wait.
      * After a failure the attempts go on in the background, so that other rows are not delayed.
      */
-    public Optional<MpregException> obstacle(DeferredOperation row) {
+    public Optional<MpregException> obstacle(
+            DeferredOperation row, List<CarriedDeclaration> carried) {
         List<Prerequisite> missing = new ArrayList<>();
-        for (Prerequisite one : of(row)) {
-            if (one.isConsumer() && !missesAbsent(one, row)) {
-                continue;
+        for (Prerequisite one : unmet(needs.of(row))) {
+            if (!one.isConsumer() || needs.missesAbsent(one, row)) {
+                tryForRow(one, isStalled());
+                if (!one.isMet() && !hasWaitedTooLong(one)) {
+                    missing.add(one);
+                }
             }
-            if (isStalled()) {
-                retryInBackground(one);
-            } else {
-                tryQuietly(one);
+        }
+        boolean stalled = isStalled();
+        for (CarriedDeclaration declaration : carried) {
+            Prerequisite one = foreign.of(declaration);
+            if (!one.isMet()) {
+                tryForRow(one, stalled || one.postponement != null || one.missingStream != null);
+                stalled |= one.postponement != null;
             }
-            if (!one.isMet() && !hasWaitedTooLong(one)) {
+            if (!one.isMet() && !declaration.optional() && !passesMissingStream(row, one)) {
                 missing.add(one);
             }
         }
-        if (missing.isEmpty() && isByTopic(row)) {
+        if (missing.isEmpty() && MessageNeeds.isByTopic(row)) {
             tryOtherGroups();
         }
         return missing.stream().findFirst().map(Prerequisites::refusal);
     }
 
-    /** Returns whether a row may have a guarantee that reaches only the attached consumers. */
-    private boolean missesAbsent(Prerequisite consumer, DeferredOperation row) {
-        if (row instanceof DeferredOperation.Send send) {
-            return FOR_THE_ATTACHED.contains(send.message().guarantee());
+    private static boolean passesMissingStream(DeferredOperation row, Prerequisite one) {
+        return one.missingStream != null
+                && MessageNeeds.queue(row)
+                        .filter(queue -> MessageNeeds.ofQueue(queue).test(one))
+                        .isEmpty();
+    }
+
+    private void tryForRow(Prerequisite one, boolean mayBlock) {
+        if (mayBlock) {
+            retryInBackground(one);
+        } else {
+            tryQuietly(one);
         }
-        Stream<Guarantee> own = Stream.empty();
-        if (row instanceof DeferredOperation.SendVia send) {
-            own = Stream.of(send.message().guarantee());
-        } else if (row instanceof DeferredOperation.Publish publish) {
-            own = Stream.of(publish.publication().guarantee());
-        }
-        return Stream.concat(own, bindingsOf(consumer).flatMap(one -> one.guarantee().stream()))
-                .anyMatch(FOR_THE_ATTACHED::contains);
     }
 
     /* Only a node that cannot make it leaves the row to other servers. */

@@ -1,9 +1,11 @@
 package io.mpreg.api.cdi.outbox;
 
+import io.mpreg.api.cdi.node.CarriedDeclaration;
 import io.mpreg.api.cdi.outbox.OutboxRow.Head;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import java.sql.PreparedStatement;
+import java.util.List;
 
 /**
  * A row of the outbox that its open transaction can still change.
@@ -18,6 +20,7 @@ public final class ChangeableRow {
     private final RowsInMemory memory;
     private final RowsInMemory.Writer copies;
     private final Identity caller;
+    private final List<CarriedDeclaration> declarations;
     private final Head head;
 
     ChangeableRow(
@@ -26,12 +29,14 @@ public final class ChangeableRow {
             RowsInMemory memory,
             RowsInMemory.Writer copies,
             Identity caller,
+            List<CarriedDeclaration> declarations,
             Head head) {
         this.database = database;
         this.table = table;
         this.memory = memory;
         this.copies = copies;
         this.caller = caller;
+        this.declarations = declarations;
         this.head = head;
     }
 
@@ -42,7 +47,7 @@ public final class ChangeableRow {
 
     /** Replaces the operation by one with the same id, destination and key. */
     public void rewrite(DeferredOperation operation) {
-        byte[] body = operation.toBytes();
+        byte[] body = new RowBody(operation, declarations).toBytes();
         database.joined(
                 connection -> {
                     try (PreparedStatement update = connection.prepareStatement(UPDATE)) {

@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.cdi.node.CarriedDeclaration;
 import io.mpreg.api.cdi.node.Prerequisites;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.wire.transaction.OutboxOrder;
@@ -24,9 +25,10 @@ final class DeclarationGate {
     /** Delivers the operations that may leave, and returns the refusals of all by id. */
     static Map<Ulid, MpregException> deliver(
             Prerequisites declared,
+            Map<Ulid, List<CarriedDeclaration>> carried,
             List<DeferredOperation> operations,
             Function<List<DeferredOperation>, Map<Ulid, MpregException>> node) {
-        if (declared.areMet()) {
+        if (declared.areMet() && carried.isEmpty()) {
             return node.apply(operations);
         }
         OutboxOrder order = new OutboxOrder();
@@ -35,7 +37,9 @@ final class DeclarationGate {
         for (DeferredOperation operation : operations) {
             Optional<MpregException> refusal = order.holdBack(operation);
             if (refusal.isEmpty()) {
-                refusal = declared.obstacle(operation);
+                refusal =
+                        declared.obstacle(
+                                operation, carried.getOrDefault(operation.id(), List.of()));
                 refusal.ifPresent(first -> order.refused(operation, first));
             }
             refusal.ifPresentOrElse(

@@ -18,6 +18,7 @@ import io.mpreg.wire.monitor.ApplicationSetup.OutboxDatabase;
 import io.mpreg.wire.transaction.OutboxOrder;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -67,6 +68,7 @@ public final class JdbcOutbox {
     /** The time until which the first rows wait for this server's node, if it never was there. */
     private long startsUntil;
 
+    private long nextReview = Long.MIN_VALUE;
     private long nextPurge;
     private long nextBusyPurge;
     private long nextCount;
@@ -118,7 +120,7 @@ public final class JdbcOutbox {
                         threads::millis,
                         node.application().settings().edition(),
                         settings.takeoverIsSet());
-        this.receiver = new RelayNode(node);
+        this.receiver = new RelayNode(node, Map.of());
         this.loop = new RelayLoop(application.context(), this::step);
         this.watchLoop = new RelayLoop(application.context(), this::watch);
         OutboxSearcher searcher = new OutboxSearcher(database, table, this::runInContext);
@@ -201,7 +203,8 @@ public final class JdbcOutbox {
         return new TransactionRows(this, database, table, memory, caller);
     }
 
-    void check(Identity caller, DeferredOperation operation) {
+    /** Returns the body of a new row, after the node's check if that is possible now. */
+    RowBody checked(Identity caller, DeferredOperation operation) {
         try {
             reachable(caller)
                     .filter(any -> node.prerequisites().allowCheck(operation))
@@ -212,6 +215,7 @@ public final class JdbcOutbox {
             }
             leaveToRelay(e);
         }
+        return new RowBody(operation, node.prerequisites().unmade().carriedBy(operation));
     }
 
     /** Delivers committed invalidations ahead of the relay, if the node answers. */
@@ -301,8 +305,9 @@ public final class JdbcOutbox {
         }
         if (connected) {
             startsUntil = Long.MIN_VALUE;
+            review(now);
         } else if (now < startsUntil && hasCommitted && memory.isUsed()) {
-            // Another server may not know what this one is about to declare.
+            // No other server can register the listeners that this one is about to.
             relay.keep();
         }
         if (now >= nextPurge || (claimed && now >= nextBusyPurge)) {
@@ -327,6 +332,13 @@ public final class JdbcOutbox {
             return 0;
         }
         return connected ? relay.pauseMs() : Long.MAX_VALUE;
+    }
+
+    private void review(long now) {
+        if (now >= nextReview) {
+            nextReview = now + RelayLoop.POLL_MS;
+            node.prerequisites().unmade().review();
+        }
     }
 
     private long watch() {

@@ -78,6 +78,11 @@ final class OutboxRelay {
 
         /** Delivers operations by the {@link ParkingRule}, and returns the refusals by id. */
         Map<Ulid, MpregException> deliver(Identity caller, List<DeferredOperation> operations);
+
+        /** Returns the receiver for some rows, which first makes the declarations in them. */
+        default Receiver forRows(List<OutboxRow> rows) {
+            return this;
+        }
     }
 
     /** Returns the most milliseconds to wait after the last step has found nothing. */

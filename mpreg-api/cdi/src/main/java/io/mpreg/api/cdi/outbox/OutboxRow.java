@@ -1,8 +1,10 @@
 package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.cdi.node.CarriedDeclaration;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -37,14 +39,14 @@ final class OutboxRow {
     /** The queue that a strategy has chosen, as a negative {@code ATTEMPTS}; 0 for none. */
     int choice;
 
-    private @Nullable DeferredOperation operation;
+    private @Nullable RowBody content;
     private @Nullable MpregException damage;
 
     OutboxRow(Head head, Identity caller, byte[] body) {
         this.head = head;
         this.caller = caller;
         try {
-            operation = DeferredOperation.fromBytes(body);
+            content = RowBody.fromBytes(body);
         } catch (MpregException e) {
             damage = e;
         }
@@ -57,7 +59,11 @@ final class OutboxRow {
 
     /** Returns the operation of a row without damage. */
     DeferredOperation operation() {
-        return Objects.requireNonNull(operation);
+        return Objects.requireNonNull(content).operation();
+    }
+
+    List<CarriedDeclaration> declarations() {
+        return content == null ? List.of() : content.declarations();
     }
 
     /** Returns the digest of its key, or {@link RowOrigin#NO_KEY}. */
@@ -65,6 +71,6 @@ final class OutboxRow {
         if (!head.isOld()) {
             return RowOrigin.key(head.origin);
         }
-        return operation == null ? RowOrigin.NO_KEY : RowOrigin.key(operation, head.destination);
+        return content == null ? RowOrigin.NO_KEY : RowOrigin.key(operation(), head.destination);
     }
 }

@@ -62,11 +62,10 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover, Appli
         return destination.length() == NAME_LENGTH;
     }
 
-    int insert(Connection connection, Identity caller, DeferredOperation operation)
-            throws SQLException {
-        byte[] body = operation.toBytes();
+    int insert(Connection connection, Identity caller, RowBody row) throws SQLException {
+        byte[] body = row.toBytes();
         try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
-            return insert(insert, caller, head(operation, body), body);
+            return insert(insert, caller, head(row.operation(), body), body);
         }
     }
 

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.outbox;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.cdi.node.CarriedDeclaration;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -13,8 +14,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The node of an application, which gets each row from the client of the row's caller. */
-record RelayNode(NodeTracker node) implements OutboxRelay.Receiver {
+/**
+ * The node of an application, which gets each row from the client of the row's caller.
+ *
+ * @param carried the declarations in the rows, by the ids of their operations
+ */
+record RelayNode(NodeTracker node, Map<Ulid, List<CarriedDeclaration>> carried)
+        implements OutboxRelay.Receiver {
+
+    @Override
+    public RelayNode forRows(List<OutboxRow> rows) {
+        Map<Ulid, List<CarriedDeclaration>> found = new HashMap<>(0);
+        for (OutboxRow row : rows) {
+            if (!row.declarations().isEmpty()) {
+                found.put(row.operation().id(), row.declarations());
+            }
+        }
+        return new RelayNode(node, found);
+    }
 
     @Override
     public Map<Ulid, MpregException> relay(Identity caller, RowDelivery delivery) {
@@ -37,7 +54,7 @@ record RelayNode(NodeTracker node) implements OutboxRelay.Receiver {
             List<DeferredOperation> operations,
             Function<List<DeferredOperation>, Map<Ulid, MpregException>> request) {
         return caller.isNone() || node.callers().actsAsCaller()
-                ? DeclarationGate.deliver(node.prerequisites(), operations, request)
+                ? DeclarationGate.deliver(node.prerequisites(), carried, operations, request)
                 : forbidden(operations);
     }
 

@@ -43,15 +43,15 @@ public final class TransactionRows {
      *     accept the operation
      */
     public void add(DeferredOperation operation) {
-        outbox.check(caller, operation);
+        RowBody row = outbox.checked(caller, operation);
         database.joined(
                 connection -> {
                     // Only the tested drivers are asked for a key without need.
                     if (memory.isUsed() && database.dialect().createsTables()) {
-                        return insertWithCopy(connection, operation).isPresent();
+                        return insertWithCopy(connection, row).isPresent();
                     }
                     copies.addWithoutCopy();
-                    return table.insert(connection, caller, operation) > 0;
+                    return table.insert(connection, caller, row) > 0;
                 });
     }
 
@@ -62,22 +62,24 @@ public final class TransactionRows {
 
     /** Works like {@link #add}, and returns the row. */
     public ChangeableRow addChangeable(DeferredOperation operation) {
-        outbox.check(caller, operation);
+        RowBody row = outbox.checked(caller, operation);
         return new ChangeableRow(
                 database,
                 table,
                 memory,
                 copies,
                 caller,
-                database.joined(connection -> insertWithCopy(connection, operation))
+                row.declarations(),
+                database.joined(connection -> insertWithCopy(connection, row))
                         .orElseThrow(OutboxTable::noKeys));
     }
 
-    private Optional<Head> insertWithCopy(Connection connection, DeferredOperation operation)
+    private Optional<Head> insertWithCopy(Connection connection, RowBody content)
             throws SQLException {
-        byte[] body = operation.toBytes();
+        byte[] body = content.toBytes();
         Optional<Head> head =
-                table.insertWithKey(connection, database.dialect(), caller, operation, body);
+                table.insertWithKey(
+                        connection, database.dialect(), caller, content.operation(), body);
         if (memory.isUsed()) {
             head.ifPresentOrElse(row -> copies.add(row, caller, body), copies::addWithoutCopy);
         }

@@ -272,9 +272,9 @@ final class WriterRelay {
                         .toList();
         RowTransfer transfer = new RowTransfer(this::age, this::hold);
         if (old) {
-            deliverParking(node, ready, transfer);
+            deliverParking(node.forRows(ready), ready, transfer);
         } else {
-            deliverStamped(node, ready, transfer);
+            deliverStamped(node.forRows(ready), ready, transfer);
         }
         if (transfer.isTroubled()) {
             turns.troubled(parts.millis().getAsLong());

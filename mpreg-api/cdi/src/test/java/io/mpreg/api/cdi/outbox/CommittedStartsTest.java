@@ -48,7 +48,7 @@ class CommittedStartsTest extends OutboxFixture {
         boolean found =
                 database.local(
                         connection -> {
-                            table.insert(connection, caller, start("open"));
+                            table.insert(connection, caller, body(start("open")));
                             return starts.includes("other");
                         });
 

@@ -21,7 +21,9 @@ class ConnectionSettingsTest extends OutboxFixture {
         assertThatThrownBy(
                         () ->
                                 table.insert(
-                                        silent, caller, operations.send("q", QueueMessage.of(1))))
+                                        silent,
+                                        caller,
+                                        body(operations.send("q", QueueMessage.of(1)))))
                 .hasMessageContaining("NOCOUNT");
     }
 

@@ -214,7 +214,7 @@ class DatabaseServersTest {
             write(table, "q", 1);
             try (Connection sender = server.connect()) {
                 sender.setAutoCommit(false);
-                table.insert(sender, caller, operations.send("q", QueueMessage.of(2)));
+                table.insert(sender, caller, body(operations.send("q", QueueMessage.of(2))));
                 write(table, "q", 3);
                 drain(relay);
                 sender.commit();

@@ -139,7 +139,11 @@ abstract class OutboxFixture {
     }
 
     void write(OutboxTable writer, DeferredOperation operation) {
-        database.local(connection -> writer.insert(connection, caller, operation));
+        database.local(connection -> writer.insert(connection, caller, body(operation)));
+    }
+
+    static RowBody body(DeferredOperation operation) {
+        return new RowBody(operation, List.of());
     }
 
     void writeAtOnce(OutboxTable writer, String queue, IntStream values) {
@@ -151,7 +155,7 @@ abstract class OutboxFixture {
         database.local(
                 connection -> {
                     for (DeferredOperation row : rows.toList()) {
-                        writer.insert(connection, caller, row);
+                        writer.insert(connection, caller, body(row));
                     }
                     return true;
                 });

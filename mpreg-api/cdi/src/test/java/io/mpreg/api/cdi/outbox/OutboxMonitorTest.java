@@ -85,7 +85,9 @@ class OutboxMonitorTest extends OutboxFixture {
                             table.insert(
                                     connection,
                                     Identity.NONE,
-                                    operationsNow().publish(Publication.on(topic).payload(1))));
+                                    body(
+                                            operationsNow()
+                                                    .publish(Publication.on(topic).payload(1)))));
             now.addAndGet(1_000);
         }
         database.local(
@@ -94,8 +96,11 @@ class OutboxMonitorTest extends OutboxFixture {
                                 .insert(
                                         connection,
                                         Identity.NONE,
-                                        operationsNow()
-                                                .call(WorkflowFunctions.carrier("w", "paid", 1))));
+                                        body(
+                                                operationsNow()
+                                                        .call(
+                                                                WorkflowFunctions.carrier(
+                                                                        "w", "paid", 1)))));
 
         assertThat(database.local(connection -> monitor.backlog(connection, false)).rows())
                 .containsExactly(

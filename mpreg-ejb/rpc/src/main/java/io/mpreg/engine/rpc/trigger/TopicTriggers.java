@@ -178,6 +178,16 @@ public final class TopicTriggers {
         }
     }
 
+    /** Creates the queue of a function unless it exists, or throws. It blocks. */
+    public void declare(FunctionSpec spec) {
+        List<String> patterns = storedPatterns(spec);
+        if (!patterns.isEmpty() && topics.enabled()) {
+            queue(spec.name())
+                    .filter(queue -> !queue.exists())
+                    .ifPresent(queue -> queue.bind(patterns, spec.publishTo()));
+        }
+    }
+
     /** Works like {@link #bind}, without blocking. */
     public CompletableFuture<?> bindAsync(FunctionSpec spec) {
         return spec.topics().isEmpty()
