@@ -12,11 +12,13 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionClient;
+import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.RoleNames;
 import io.mpreg.engine.session.DetachedCaller;
@@ -30,6 +32,7 @@ import io.mpreg.wire.bin.PublishCodec;
 import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.queue.QueueForms;
+import io.mpreg.wire.transaction.EarlyDeclaration;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -243,6 +246,33 @@ ok queue.create 'queue':'mine'
                 .accept(Json.write(Map.of("op", "publish", "id", "1", "topic", "b")));
         assertThat(bridged).asString().contains("MPREG-1403", "application 'shop'");
         expect(root(), "ok publish 'topic':'b'");
+    }
+
+    @Test
+    void theQueueOfAFunctionIsDeclaredWithTheRightsOfItsProvider() {
+        start(SECRET);
+        MpregClient shop = node.application("shop");
+        FunctionSpec open = FunctionSpec.named("tax").topics("orders.*");
+        for (FunctionSpec denied :
+                List.of(
+                        FunctionSpec.named("secret.f").topics("orders.*"),
+                        FunctionSpec.named("mpreg.f").topics("orders.*"),
+                        open.topics("secret.t"),
+                        open.publishTo("secret.t"))) {
+            assertThatThrownBy(() -> declare(shop, denied))
+                    .isInstanceOf(MpregAccessException.class);
+        }
+        assertThat(shop.queues().list()).noneMatch(queue -> queue.contains("function"));
+
+        declare(shop, open);
+        assertThat(shop.queues().list()).anyMatch(queue -> queue.endsWith("function.tax"));
+    }
+
+    private static void declare(MpregClient client, FunctionSpec function) {
+        DeferredOperations ids = new DeferredOperations(Codecs.plain(), Clock.systemUTC());
+        DeferredOperation operation = EarlyDeclaration.of(function).toOperation(ids.nextId());
+        client.transactions()
+                .execute(ids.nextId(), new TransactionWork(List.of(operation), List.of()));
     }
 
     @Test
