@@ -226,6 +226,9 @@ class KitCarriedDeclarationsTest {
         assertThat(String.join("\n", orphans()))
                 .contains("archive", "packer", "audit", "tax")
                 .doesNotContain("billing", "printer");
+        // The new version's own node has declared the name too. Its subscriber would prefer a
+        // queue of that node to the one with the message.
+        assertThat(others.queues().list()).filteredOn(queue -> queue.contains("audit")).hasSize(1);
     }
 
     private List<String> orphans() {

@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.node;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.queue.QueueBinding;
@@ -9,6 +10,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.transaction.EarlyDeclaration;
 import io.mpreg.wire.transaction.EarlyDeclaration.Kind;
+import io.mpreg.wire.transaction.RefusalKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,7 +89,34 @@ public final class ForeignDeclarations {
                                         declaration,
                                         TrackedRegistration.ofDeclaration(
                                                 declaration.description(),
-                                                client -> make(client, carried))));
+                                                client -> makeOrReport(client, carried))));
+    }
+
+    private void makeOrReport(MpregClient client, CarriedDeclaration carried) {
+        try {
+            make(client, carried);
+        } catch (MpregException e) {
+            if (Prerequisites.isPassing(e)) {
+                throw e;
+            }
+            if (mayPass(e)) {
+                throw MpregException.of(
+                        ErrorCode.UNAVAILABLE, TrackedRegistrations.describe(e), Map.of(), e);
+            }
+            if (!Prerequisites.isMissingStream(e)) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "the outbox sends rows without {0}, which their sender declares: {1}",
+                        LogText.of(carried.declaration().description()),
+                        LogText.of(TrackedRegistrations.describe(e)));
+            }
+            throw e;
+        }
+    }
+
+    /** Returns whether a declaration is worth another attempt. A limit may stay for good. */
+    static boolean mayPass(MpregException failure) {
+        return RefusalKind.isTransient(failure) && failure.code() != ErrorCode.LIMIT_REACHED;
     }
 
     private void make(MpregClient client, CarriedDeclaration carried) {
@@ -99,9 +128,13 @@ public final class ForeignDeclarations {
             return;
         }
         Optional<EarlyDeclaration> missing =
-                declaration.kind() == Kind.BINDING
-                        ? withoutOwnPatterns(declaration.asBinding())
-                        : Optional.of(declaration);
+                switch (declaration.kind()) {
+                    case BINDING -> withoutOwnPatterns(declaration.asBinding());
+                    // Otherwise its queue would be kept for an instance on this node.
+                    case NAME ->
+                            Optional.of(EarlyDeclaration.of(declaration.asName().shared(true)));
+                    case QUEUE, GROUP, FUNCTION -> Optional.of(declaration);
+                };
         if (missing.isEmpty()) {
             return;
         }

@@ -117,6 +117,16 @@ public final class Prerequisites implements Receivers.Channels {
         }
     }
 
+    static boolean isPassing(MpregException failure) {
+        return failure instanceof MpregUnavailableException
+                || failure instanceof MpregTimeoutException;
+    }
+
+    static boolean isMissingStream(MpregException failure) {
+        return failure.code() == ErrorCode.NOT_FOUND
+                && "stream".equals(failure.details().get("kind"));
+    }
+
     static boolean isOwnerAway(MpregUnavailableException failure) {
         return failure.details().keySet().containsAll(OWNER_IS_AWAY);
     }
@@ -449,15 +459,13 @@ public final class Prerequisites implements Receivers.Channels {
                                 tracked.description(),
                                 () -> tracked.unlessBusy(() -> node.place(tracked)));
             }
-        } catch (MpregUnavailableException | MpregTimeoutException later) {
-            one.postponement = ": " + TrackedRegistrations.describe(later);
-            throw later;
         } catch (MpregException refusal) {
+            if (isPassing(refusal)) {
+                one.postponement = ": " + TrackedRegistrations.describe(refusal);
+                throw refusal;
+            }
             // The receiver's registration reports it. Only a missing stream stops any message.
-            boolean lacksStream =
-                    one.durable
-                            && refusal.code() == ErrorCode.NOT_FOUND
-                            && "stream".equals(refusal.details().get("kind"));
+            boolean lacksStream = one.durable && isMissingStream(refusal);
             one.missingStream = lacksStream ? refusal : null;
             one.postponement = null;
             if (!lacksStream) {

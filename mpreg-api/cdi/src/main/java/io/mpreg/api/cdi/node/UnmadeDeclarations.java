@@ -1,13 +1,11 @@
 package io.mpreg.api.cdi.node;
 
-import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.wire.transaction.EarlyDeclaration;
 import io.mpreg.wire.transaction.EarlyDeclaration.Kind;
-import io.mpreg.wire.transaction.RefusalKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,7 +144,7 @@ public final class UnmadeDeclarations {
             return node.early().isInForce();
         } catch (MpregException e) {
             // Any other relay would be refused too.
-            return !RefusalKind.isTransient(e) || e.code() == ErrorCode.LIMIT_REACHED;
+            return !Prerequisites.isPassing(e) && !ForeignDeclarations.mayPass(e);
         }
     }
 }

@@ -140,13 +140,33 @@ final class NameAttachments {
         if (directory.of(name).isEmpty()) {
             create(name.queue(), request, null);
         } else if (request.tenancy() == ConsumerSharing.IN_PROCESS) {
-            Optional<String> own = directory.ofThisNode(name).map(NameReceiver::queue);
+            Optional<String> own =
+                    directory.ofThisNode(name).map(NameReceiver::queue).or(() -> adopt(request));
             if (own.isEmpty()) {
                 create(directory.further(name), request, null);
             } else if (directory.feeds(own.get()).isEmpty()) {
                 define(own.get(), request);
             }
         }
+    }
+
+    /**
+     * Marks a queue of no instance as this node's. Its subscriber would take that queue too, but
+     * not beside one of its own.
+     */
+    private Optional<String> adopt(SubscribeRequest request) {
+        return directory.of(request.name()).stream()
+                .filter(one -> one.definition().node().isEmpty())
+                .filter(one -> NameDirectory.coverAlike(one.terms(), request.terms()))
+                .map(NameReceiver::queue)
+                .findFirst()
+                .filter(this::markIfFree);
+    }
+
+    private boolean markIfFree(String queue) {
+        String node = shared.node.node();
+        queues.change(queue, present -> present.node().isEmpty() ? present.onNode(node) : present);
+        return queues.find(queue).filter(now -> now.node().equals(node)).isPresent();
     }
 
     private boolean create(
