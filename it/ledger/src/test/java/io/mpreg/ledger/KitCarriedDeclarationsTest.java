@@ -28,6 +28,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -212,6 +213,47 @@ class KitCarriedDeclarationsTest {
         } catch (SQLException e) {
             throw new AssertionError(e);
         }
+    }
+
+    @ApplicationScoped
+    static class Many {
+        @MpregConsumer(queue = "orders", group = "first")
+        public void first(int order) {}
+
+        @MpregConsumer(queue = "orders", group = "second")
+        public void second(int order) {}
+
+        @MpregConsumer(queue = "orders", group = "third")
+        public void third(int order) {}
+
+        @MpregConsumer(queue = "labels", group = "fourth")
+        @MpregBinding(patterns = "orders.placed")
+        public void fourth(int order) {}
+    }
+
+    /** The clock is virtual. Each wait for the cluster is one {@code mpreg.queue.owner-wait}. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void transactionsOnANodeThatIsCutOffWaitForItOnlyOnce(boolean restarts) {
+        upgraded.restartWith(version(Many.class));
+        upgraded.isolate();
+        if (restarts) {
+            upgraded.restart();
+        }
+        Duration waited = Duration.ZERO;
+        for (int order = 0; order < 5; order++) {
+            Instant before = cluster.now();
+            upgraded.bean(Desk.class)
+                    .commit(
+                            mpreg -> {
+                                mpreg.queues().send("orders", 1);
+                                publish(mpreg);
+                            });
+            waited = waited.plus(Duration.between(before, cluster.now()));
+            cluster.advance(Duration.ofSeconds(25));
+        }
+        assertThat(waited.dividedBy(Duration.ofSeconds(10))).isLessThan(2);
+        assertThat(List.of("orders", "labels")).allMatch(queue -> sent(queue) == 5);
     }
 
     @Test

@@ -107,7 +107,7 @@ public final class ForeignDeclarations {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "the outbox sends rows without {0}, which their sender declares: {1}",
-                        LogText.of(carried.declaration().description()),
+                        LogText.of(describe(carried.declaration())),
                         LogText.of(TrackedRegistrations.describe(e)));
             }
             throw e;
@@ -153,7 +153,13 @@ public final class ForeignDeclarations {
         LOG.log(
                 System.Logger.Level.INFO,
                 "the outbox has made sure of {0}, which the sender of a row declares",
-                LogText.of(declaration.description()));
+                LogText.of(describe(declaration)));
+    }
+
+    private static String describe(EarlyDeclaration declaration) {
+        Optional<String> group =
+                declaration.kind() == Kind.GROUP ? declaration.asGroup().group() : Optional.empty();
+        return declaration.description() + group.map(name -> " (" + name + ")").orElse("");
     }
 
     private Optional<EarlyDeclaration> withoutOwnPatterns(QueueBinding binding) {

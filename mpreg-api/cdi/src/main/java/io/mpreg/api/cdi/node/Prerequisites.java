@@ -43,6 +43,9 @@ public final class Prerequisites implements Receivers.Channels {
     /** The time for which rows wait for receivers that do not start. Startup code may await one. */
     static final Duration LONGEST_START = Duration.ofMinutes(1);
 
+    /** The time after which an attempt counts as one that has waited for absent nodes. */
+    private static final long SLOW_ATTEMPT_MS = 3000;
+
     /** The details of the failure for a queue that exists, but has no owner now. */
     private static final List<String> OWNER_IS_AWAY = List.of("queue", "retryAfterMs");
 
@@ -117,7 +120,8 @@ public final class Prerequisites implements Receivers.Channels {
         }
     }
 
-    static boolean isPassing(MpregException failure) {
+    /** Returns whether a node has failed to answer, or to reach the others. */
+    public static boolean isPassing(MpregException failure) {
         return failure instanceof MpregUnavailableException
                 || failure instanceof MpregTimeoutException;
     }
@@ -290,13 +294,23 @@ public final class Prerequisites implements Receivers.Channels {
     /**
      * Tries the durable declarations of a message for the outbox, and returns whether the node may
      * check it now. That check would create a missing queue without its declared settings.
+     *
+     * @throws MpregUnavailableException after a slow attempt. The sender's transaction is open, and
+     *     its row can carry the other declarations
      */
     public boolean allowCheck(DeferredOperation row) {
         if (areMet() || isPlainPublication(row)) {
             return true;
         }
         List<Prerequisite> durable = unmet(needs.of(row).and(one -> one.durable));
-        tryAll(durable::contains);
+        for (Prerequisite one : durable) {
+            long began = node.application().threads().millis();
+            tryAll(one::equals);
+            if (node.application().threads().millis() - began >= SLOW_ATTEMPT_MS) {
+                throw MpregException.of(
+                        ErrorCode.UNAVAILABLE, "the node is slow to make " + one.description);
+            }
+        }
         return row instanceof DeferredOperation.Publish
                 || durable.stream().allMatch(Prerequisite::isMet);
     }

@@ -2,11 +2,10 @@ package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregTimeoutException;
-import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.node.Prerequisites;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -57,6 +56,12 @@ public final class JdbcOutbox {
      * it then.
      */
     private volatile boolean silent;
+
+    /**
+     * Whether a check has waited in vain since the node last decided about a row. One that is cut
+     * off answers each batch, and would hold up each transaction.
+     */
+    private volatile boolean skipsChecks;
 
     /** Whether the inbox has got a row since its last purge. */
     private volatile boolean claimed;
@@ -207,13 +212,14 @@ public final class JdbcOutbox {
     RowBody checked(Identity caller, DeferredOperation operation) {
         try {
             reachable(caller)
-                    .filter(any -> node.prerequisites().allowCheck(operation))
+                    .filter(any -> !skipsChecks && node.prerequisites().allowCheck(operation))
                     .ifPresent(client -> client.check(operation));
         } catch (MpregException e) {
             if (OutboxOrder.isFinal(e)) {
                 throw e;
             }
             leaveToRelay(e);
+            skipsChecks = Prerequisites.isPassing(e);
         }
         return new RowBody(operation, node.prerequisites().unmade().carriedBy(operation));
     }
@@ -284,9 +290,7 @@ public final class JdbcOutbox {
     }
 
     private void leaveToRelay(MpregException failure) {
-        silent =
-                failure instanceof MpregTimeoutException
-                        || failure instanceof MpregUnavailableException;
+        silent = Prerequisites.isPassing(failure);
         LOG.log(System.Logger.Level.DEBUG, "an operation is left to the relay", failure);
     }
 
@@ -302,6 +306,9 @@ public final class JdbcOutbox {
         boolean more = connected && relay.relay(receiver);
         if (more) {
             silent = false;
+        }
+        if (more && relay.wasAnsweredSince(now)) {
+            skipsChecks = false;
         }
         if (connected) {
             startsUntil = Long.MIN_VALUE;

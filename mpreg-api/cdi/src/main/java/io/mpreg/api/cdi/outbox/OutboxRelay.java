@@ -91,6 +91,11 @@ final class OutboxRelay {
         return Math.max(0, Math.min(untilReview, Math.min(own.pauseMs(), others.pauseMs())));
     }
 
+    /** Returns whether the node has decided about a row of this server since a time. */
+    boolean wasAnsweredSince(long time) {
+        return own.wasAnsweredSince(time);
+    }
+
     /** Keeps the rows of this server from the other relays, without delivering any. */
     void keep() {
         own.keep();

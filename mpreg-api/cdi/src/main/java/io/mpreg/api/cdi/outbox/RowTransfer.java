@@ -64,10 +64,18 @@ final class RowTransfer {
         return refusals.values().stream()
                 .anyMatch(
                         one ->
-                                (one.code() == ErrorCode.UNAVAILABLE
-                                                || one.code() == ErrorCode.TIMED_OUT)
+                                isAbsence(one)
                                         && !RowDelivery.isDueAtOnce(one)
                                         && !RowDelivery.isTooEarly(one));
+    }
+
+    /** Returns whether the node has decided about a row, which one that is cut off cannot. */
+    boolean isAnswered() {
+        return !finished.isEmpty() || refusals.values().stream().anyMatch(one -> !isAbsence(one));
+    }
+
+    private static boolean isAbsence(MpregException refusal) {
+        return refusal.code() == ErrorCode.UNAVAILABLE || refusal.code() == ErrorCode.TIMED_OUT;
     }
 
     /** Lets a row wait without offering it, and with it the rows that must follow it. */
