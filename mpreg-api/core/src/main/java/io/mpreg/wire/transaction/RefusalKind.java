@@ -38,6 +38,11 @@ public enum RefusalKind {
         return of(refusal.code()) == TRANSIENT;
     }
 
+    /** Returns whether a node has failed to answer, or to reach the others. */
+    public static boolean isAbsence(MpregException refusal) {
+        return refusal.code() == ErrorCode.UNAVAILABLE || refusal.code() == ErrorCode.TIMED_OUT;
+    }
+
     /**
      * Returns whether a refusal is {@link #FINAL}, and none of those that this sender waits out.
      */

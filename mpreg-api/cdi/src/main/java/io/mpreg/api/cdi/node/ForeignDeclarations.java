@@ -96,7 +96,7 @@ public final class ForeignDeclarations {
         try {
             make(client, carried);
         } catch (MpregException e) {
-            if (Prerequisites.isPassing(e)) {
+            if (RefusalKind.isAbsence(e)) {
                 throw e;
             }
             if (mayPass(e)) {

@@ -4,7 +4,6 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
@@ -18,6 +17,7 @@ import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.client.Receiver;
 import io.mpreg.client.Receivers;
 import io.mpreg.wire.transaction.EarlyDeclaration;
+import io.mpreg.wire.transaction.RefusalKind;
 import io.mpreg.wire.transaction.RowDelivery;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,8 +43,8 @@ public final class Prerequisites implements Receivers.Channels {
     /** The time for which rows wait for receivers that do not start. Startup code may await one. */
     static final Duration LONGEST_START = Duration.ofMinutes(1);
 
-    /** The time after which an attempt counts as one that has waited for absent nodes. */
-    private static final long SLOW_ATTEMPT_MS = 3000;
+    /** The time after which a send into the outbox begins no further declaration. */
+    private static final long SEND_BUDGET_MS = 3000;
 
     /** The details of the failure for a queue that exists, but has no owner now. */
     private static final List<String> OWNER_IS_AWAY = List.of("queue", "retryAfterMs");
@@ -118,12 +118,6 @@ public final class Prerequisites implements Receivers.Channels {
             // A send may park meanwhile. The node knows without the owner whether the group exists.
             node.early().declareNow(client, group);
         }
-    }
-
-    /** Returns whether a node has failed to answer, or to reach the others. */
-    public static boolean isPassing(MpregException failure) {
-        return failure instanceof MpregUnavailableException
-                || failure instanceof MpregTimeoutException;
     }
 
     static boolean isMissingStream(MpregException failure) {
@@ -295,18 +289,18 @@ public final class Prerequisites implements Receivers.Channels {
      * Tries the durable declarations of a message for the outbox, and returns whether the node may
      * check it now. That check would create a missing queue without its declared settings.
      *
-     * @throws MpregUnavailableException after a slow attempt. The sender's transaction is open, and
-     *     its row can carry the other declarations
+     * @throws MpregUnavailableException if they take too long. The sender's transaction is open,
+     *     and its row can carry the other declarations
      */
     public boolean allowCheck(DeferredOperation row) {
         if (areMet() || isPlainPublication(row)) {
             return true;
         }
         List<Prerequisite> durable = unmet(needs.of(row).and(one -> one.durable));
+        long began = node.application().threads().millis();
         for (Prerequisite one : durable) {
-            long began = node.application().threads().millis();
             tryAll(one::equals);
-            if (node.application().threads().millis() - began >= SLOW_ATTEMPT_MS) {
+            if (node.application().threads().millis() - began >= SEND_BUDGET_MS) {
                 throw MpregException.of(
                         ErrorCode.UNAVAILABLE, "the node is slow to make " + one.description);
             }
@@ -474,7 +468,7 @@ public final class Prerequisites implements Receivers.Channels {
                                 () -> tracked.unlessBusy(() -> node.place(tracked)));
             }
         } catch (MpregException refusal) {
-            if (isPassing(refusal)) {
+            if (RefusalKind.isAbsence(refusal)) {
                 one.postponement = ": " + TrackedRegistrations.describe(refusal);
                 throw refusal;
             }

@@ -144,7 +144,7 @@ public final class UnmadeDeclarations {
             return node.early().isInForce();
         } catch (MpregException e) {
             // Any other relay would be refused too.
-            return !Prerequisites.isPassing(e) && !ForeignDeclarations.mayPass(e);
+            return !ForeignDeclarations.mayPass(e);
         }
     }
 }

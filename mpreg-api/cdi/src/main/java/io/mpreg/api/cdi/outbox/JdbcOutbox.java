@@ -5,7 +5,6 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
-import io.mpreg.api.cdi.node.Prerequisites;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -15,6 +14,7 @@ import io.mpreg.client.MonitorLoop;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.monitor.ApplicationSetup.OutboxDatabase;
 import io.mpreg.wire.transaction.OutboxOrder;
+import io.mpreg.wire.transaction.RefusalKind;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -219,7 +219,7 @@ public final class JdbcOutbox {
                 throw e;
             }
             leaveToRelay(e);
-            skipsChecks = Prerequisites.isPassing(e);
+            skipsChecks = RefusalKind.isAbsence(e);
         }
         return new RowBody(operation, node.prerequisites().unmade().carriedBy(operation));
     }
@@ -290,7 +290,7 @@ public final class JdbcOutbox {
     }
 
     private void leaveToRelay(MpregException failure) {
-        silent = Prerequisites.isPassing(failure);
+        silent = RefusalKind.isAbsence(failure);
         LOG.log(System.Logger.Level.DEBUG, "an operation is left to the relay", failure);
     }
 
@@ -307,7 +307,7 @@ public final class JdbcOutbox {
         if (more) {
             silent = false;
         }
-        if (more && relay.wasAnsweredSince(now)) {
+        if (more && relay.wasDecidedSince(now)) {
             skipsChecks = false;
         }
         if (connected) {

@@ -92,8 +92,8 @@ final class OutboxRelay {
     }
 
     /** Returns whether the node has decided about a row of this server since a time. */
-    boolean wasAnsweredSince(long time) {
-        return own.wasAnsweredSince(time);
+    boolean wasDecidedSince(long time) {
+        return own.wasDecidedSince(time);
     }
 
     /** Keeps the rows of this server from the other relays, without delivering any. */

@@ -1,12 +1,12 @@
 package io.mpreg.api.cdi.outbox;
 
-import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.outbox.OutboxRow.Head;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.transaction.OutboxOrder;
+import io.mpreg.wire.transaction.RefusalKind;
 import io.mpreg.wire.transaction.RowDelivery;
 import io.mpreg.wire.transaction.TimeLeft;
 import java.sql.Connection;
@@ -64,18 +64,15 @@ final class RowTransfer {
         return refusals.values().stream()
                 .anyMatch(
                         one ->
-                                isAbsence(one)
+                                RefusalKind.isAbsence(one)
                                         && !RowDelivery.isDueAtOnce(one)
                                         && !RowDelivery.isTooEarly(one));
     }
 
     /** Returns whether the node has decided about a row, which one that is cut off cannot. */
-    boolean isAnswered() {
-        return !finished.isEmpty() || refusals.values().stream().anyMatch(one -> !isAbsence(one));
-    }
-
-    private static boolean isAbsence(MpregException refusal) {
-        return refusal.code() == ErrorCode.UNAVAILABLE || refusal.code() == ErrorCode.TIMED_OUT;
+    boolean isDecided() {
+        return !finished.isEmpty()
+                || refusals.values().stream().anyMatch(one -> !RefusalKind.isAbsence(one));
     }
 
     /** Lets a row wait without offering it, and with it the rows that must follow it. */

@@ -56,7 +56,7 @@ final class WriterRelay {
     private long nextRelease = Long.MIN_VALUE;
     private long nextSearch = Long.MIN_VALUE;
     private long lastProgress = Long.MIN_VALUE;
-    private long lastAnswer = Long.MIN_VALUE;
+    private long lastDecision = Long.MIN_VALUE;
     private long claimPauseMs;
 
     /** Whether the next batch comes from the table even if memory has all own rows. */
@@ -116,8 +116,8 @@ final class WriterRelay {
     }
 
     /** Returns whether the node has decided about a row of a step that began at or after a time. */
-    boolean wasAnsweredSince(long time) {
-        return lastAnswer >= time;
+    boolean wasDecidedSince(long time) {
+        return lastDecision >= time;
     }
 
     /** Makes the next batch come from the table, for rows that this deployment has not written. */
@@ -285,8 +285,8 @@ final class WriterRelay {
         if (transfer.isTroubled()) {
             turns.troubled(parts.millis().getAsLong());
         }
-        if (transfer.isAnswered()) {
-            lastAnswer = now;
+        if (transfer.isDecided()) {
+            lastDecision = now;
         }
         if (!transfer.finished().isEmpty()) {
             lastProgress = now;

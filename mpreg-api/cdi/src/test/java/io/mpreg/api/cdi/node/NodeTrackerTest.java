@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Registration;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.client.RegistrationHandle;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.config.IdentitySettings;
@@ -16,7 +19,10 @@ import io.mpreg.api.cdi.fake.Partial;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.client.ClientThreads;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -41,6 +47,7 @@ class NodeTrackerTest {
         private final Deque<Runnable> later = new ArrayDeque<>();
         private final List<Duration> delays = new ArrayList<>();
         private int refusals;
+        private long now;
         private boolean closed;
 
         @Override
@@ -63,7 +70,7 @@ class NodeTrackerTest {
 
         @Override
         public long millis() {
-            return 0;
+            return now;
         }
 
         @Override
@@ -113,6 +120,32 @@ class NodeTrackerTest {
         return new TrackedRegistration<>(
                 "function " + name,
                 (client, id) -> client.rpc().register(FunctionSpec.named(name), context -> 1));
+    }
+
+    @Test
+    void theDeclarationsOfOneSendShareOneBudget() {
+        List<String> declared = new ArrayList<>();
+        for (String group : List.of("first", "second", "third", "fourth")) {
+            node.prerequisites()
+                    .addConsumer(
+                            Optional.empty(),
+                            ConsumerSpec.of("orders").group(group),
+                            (queues, consumer) -> {
+                                declared.add(group);
+                                threads.now += 2000;
+                                return queues.consume(consumer, Payload.class, delivery -> {});
+                            });
+        }
+        DeferredOperation send =
+                new DeferredOperation.Send(
+                        new Ulid(1, 1), "orders", QueueMessage.of(Payload.json("1")));
+        try (MemoryNode here = MemoryNode.published("here")) {
+            assertThatThrownBy(() -> node.prerequisites().allowCheck(send))
+                    .isInstanceOf(MpregUnavailableException.class);
+
+            assertThat(declared).containsExactly("first", "second");
+            assertThat(here.registered()).isEmpty();
+        }
     }
 
     @Test
