@@ -22,6 +22,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import jakarta.inject.Inject;
+import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.Id;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -34,6 +37,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -254,6 +260,64 @@ class KitCarriedDeclarationsTest {
         }
         assertThat(waited.dividedBy(Duration.ofSeconds(10))).isLessThan(2);
         assertThat(List.of("orders", "labels")).allMatch(queue -> sent(queue) == 5);
+    }
+
+    @Entity
+    public static class Parcel {
+        @Id @GeneratedValue long id;
+
+        public long getId() {
+            return id;
+        }
+    }
+
+    @Test
+    void aRowThatGetsItsGeneratedIdKeepsItsDeclarations() {
+        commitWhileCutOff(
+                New.class,
+                mpreg -> {
+                    Parcel parcel = new Parcel();
+                    mpreg.topics()
+                            .publish(
+                                    Publication.on("orders.lost")
+                                            .payload(parcel)
+                                            .guarantee(Guarantee.AT_LEAST_ONCE));
+                    parcel.id = 7;
+                });
+        upgraded.kill();
+        cluster.advance(Duration.ofSeconds(30));
+
+        assertThat(others.queues().browse("parcels", 10))
+                .map(message -> message.payload().text())
+                .containsExactly("{\"id\":7}");
+    }
+
+    @ApplicationScoped
+    static class Replaying {
+        @MpregConsumer(queue = "history", group = "reader")
+        @MpregStream(retainTime = "1d", from = "FIRST")
+        public void read(int order) {}
+    }
+
+    @Test
+    void aDeclarationThatTheClusterRefusesIsLoggedAndHoldsNoRowBack() {
+        others.queues().create(QueueSpec.named("history"));
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger("io.mpreg.api.cdi.node.Prerequisites");
+        log.setFilter(
+                line ->
+                        !line.getLevel().equals(Level.WARNING)
+                                || !warnings.add(new SimpleFormatter().formatMessage(line)));
+        try {
+            commitWhileCutOff(Replaying.class, mpreg -> mpreg.queues().send("history", 1));
+            upgraded.kill();
+            cluster.advance(Duration.ofSeconds(30));
+        } finally {
+            log.setFilter(null);
+        }
+
+        assertThat(sent("history")).isOne();
+        assertThat(warnings).singleElement().asString().contains("sends rows without", "reader");
     }
 
     @Test
