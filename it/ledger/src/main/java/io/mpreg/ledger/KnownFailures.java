@@ -21,25 +21,9 @@ final class KnownFailures {
     private static final List<Row> ROWS =
             List.of(
                     new Row(
-                            Set.of(VANISH, ISOLATE, BLIND),
-                            Set.of(
-                                    "stalled bookings",
-                                    "stalled receipts",
-                                    "saga stalled",
-                                    "paused"),
-                            "consumers wait for a silent session's locks, and a server that cannot work is given work"),
-                    new Row(
                             Set.of(CUT, VANISH, ISOLATE, BLIND),
                             Set.of("paused for a timeout"),
                             "a step that a lost server has begun is tried again only after its timeout"),
-                    new Row(
-                            Set.of(VANISH, ISOLATE, BLIND),
-                            Set.of("blocked sessions"),
-                            "the wait for a row of the inbox has no limit"),
-                    new Row(
-                            Set.of(VANISH, ISOLATE, BLIND),
-                            Set.of("called healthy"),
-                            "a wait for a lock raises no alert"),
                     new Row(
                             Set.of(STANDBY),
                             Set.of(

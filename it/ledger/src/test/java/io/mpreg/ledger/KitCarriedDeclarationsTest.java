@@ -1,20 +1,25 @@
 package io.mpreg.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agroal.api.AgroalDataSource;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.route.MpregBinding;
+import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.MpregFunction;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.stream.MpregStream;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionOptions;
+import io.mpreg.api.workflow.Signal;
 import io.mpreg.ledger.KitDeclarationsTest.Desk;
 import io.mpreg.test.ClusterNode;
 import io.mpreg.test.TestCluster;
@@ -237,29 +242,43 @@ class KitCarriedDeclarationsTest {
         public void fourth(int order) {}
     }
 
-    /** The clock is virtual. Each wait for the cluster is one {@code mpreg.queue.owner-wait}. */
+    /** The clock is virtual, and moves only while the transaction waits. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void transactionsOnANodeThatIsCutOffWaitForItOnlyOnce(boolean restarts) {
+    void noTransactionWaitsForANodeThatKnowsItIsCutOff(boolean restarts) {
         upgraded.restartWith(version(Many.class));
         upgraded.isolate();
         if (restarts) {
             upgraded.restart();
         }
-        Duration waited = Duration.ZERO;
-        for (int order = 0; order < 5; order++) {
-            Instant before = cluster.now();
-            upgraded.bean(Desk.class)
-                    .commit(
-                            mpreg -> {
-                                mpreg.queues().send("orders", 1);
-                                publish(mpreg);
-                            });
-            waited = waited.plus(Duration.between(before, cluster.now()));
-            cluster.advance(Duration.ofSeconds(25));
-        }
-        assertThat(waited.dividedBy(Duration.ofSeconds(10))).isLessThan(2);
-        assertThat(List.of("orders", "labels")).allMatch(queue -> sent(queue) == 5);
+        cluster.advance(Duration.ofSeconds(5));
+        Desk desk = upgraded.bean(Desk.class);
+        Instant before = cluster.now();
+
+        desk.commit(
+                mpreg -> {
+                    mpreg.queues().send("orders", 1);
+                    mpreg.queues().send("missing", 1);
+                    publish(mpreg);
+                    mpreg.rpc()
+                            .submit(
+                                    RpcRequest.of(Command.of("echo", "mpreg.echo", 1))
+                                            .requestId("chosen"));
+                    mpreg.workflows().signal("other", Signal.of("paid", String.class), "yes");
+                    mpreg.rpc().cancel("another");
+                    mpreg.cache("prices").invalidate("fruit");
+                });
+        assertThatThrownBy(
+                        () ->
+                                desk.commit(
+                                        mpreg -> mpreg.queues().send("orders", new byte[20 << 20])))
+                .hasMessageContaining("bytes");
+        assertThatThrownBy(() -> desk.commit(mpreg -> mpreg.queues().send("mpreg.rpc.calls", 1)))
+                .isInstanceOf(MpregException.class);
+
+        assertThat(cluster.now()).isEqualTo(before);
+        cluster.advance(Duration.ofSeconds(15));
+        assertThat(List.of("orders", "labels", "missing")).allMatch(queue -> sent(queue) == 1);
     }
 
     @Entity

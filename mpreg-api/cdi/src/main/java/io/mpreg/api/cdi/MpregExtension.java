@@ -478,8 +478,9 @@ public class MpregExtension implements Extension {
             driven.start();
             monitors.start(manager, node, gate);
             serving = true;
-            if (node.host().listsReceivers()) {
-                node.receivers().describe(transactions::setup);
+            boolean lists = node.host().listsReceivers();
+            if (lists || node.application().settings().transactions().outbox().isPresent()) {
+                node.receivers().describe(transactions::setup, lists);
                 node.receivers()
                         .start(
                                 node.application().name(),

@@ -233,6 +233,11 @@ final class RemoteInvocation implements RpcContext, WaitingCall {
                         && TriggeredCalls.isOfNestedCall(thrown));
     }
 
+    @Override
+    public void refuse(String reason) {
+        refuse(ErrorCode.LIMIT_REACHED, reason);
+    }
+
     /** Reports that the provider, not the function, has failed: it is gone, or full. */
     void refuse(ErrorCode code, String message) {
         fail(FunctionFailure.fault(message, code.id()));

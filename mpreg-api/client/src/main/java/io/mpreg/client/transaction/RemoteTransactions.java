@@ -56,14 +56,26 @@ public final class RemoteTransactions implements TransactionClient, RelayClient 
 
     @Override
     public void check(DeferredOperation operation) {
+        check(operation, false);
+    }
+
+    @Override
+    public boolean checkRow(DeferredOperation operation) {
+        return check(operation, true);
+    }
+
+    private boolean check(DeferredOperation operation, boolean atOnce) {
         boolean strict =
                 operation instanceof DeferredOperation.Send send
                         && NeverDue.isStrict(send.message(), edition);
-        send(
-                connection,
-                TransactionForms.CHECK,
-                Request.of(TransactionForms.CHECK, new Check(List.of(operation), strict)),
-                List.of(operation));
+        return !send(
+                        connection,
+                        TransactionForms.CHECK,
+                        Request.of(
+                                TransactionForms.CHECK,
+                                new Check(List.of(operation), strict, atOnce)),
+                        List.of(operation))
+                .partial();
     }
 
     @Override

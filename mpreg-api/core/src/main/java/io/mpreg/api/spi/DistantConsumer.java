@@ -11,6 +11,14 @@ import java.util.concurrent.CompletionStage;
  */
 public interface DistantConsumer {
 
+    /**
+     * The {@link #readAhead} with which it gets nothing that its queue can keep, and gives way to a
+     * standby. A node of 0.5.0 refuses it.
+     *
+     * @since 0.6
+     */
+    int PAUSE = -1;
+
     /** Returns whether its deliveries cross a connection now. */
     boolean isDistant();
 

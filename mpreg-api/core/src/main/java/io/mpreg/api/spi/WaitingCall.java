@@ -14,4 +14,12 @@ public interface WaitingCall {
      * topic.
      */
     void renew();
+
+    /**
+     * Ends the call now as a full provider does, so that another one gets it. The function's own
+     * end is then ignored.
+     *
+     * @since 0.6
+     */
+    default void refuse(String reason) {}
 }

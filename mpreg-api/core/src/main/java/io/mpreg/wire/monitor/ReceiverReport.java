@@ -31,7 +31,7 @@ public record ReceiverReport(String kind, String name, State state, String reaso
         reason = cut(reason, MAX_TEXT);
     }
 
-    private static String cut(String text, int longest) {
+    static String cut(String text, int longest) {
         return text.codePointCount(0, text.length()) > longest
                 ? text.substring(0, text.offsetByCodePoints(0, longest))
                 : text;

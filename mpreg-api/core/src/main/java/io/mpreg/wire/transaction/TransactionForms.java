@@ -35,8 +35,16 @@ public final class TransactionForms {
      * The request to check operations.
      *
      * @param strict true to refuse a message that would be deleted before it is due
+     * @param atOnce true for {@link RelayClient#checkRow}
      */
-    public record Check(List<DeferredOperation> operations, boolean strict) {}
+    public record Check(List<DeferredOperation> operations, boolean strict, boolean atOnce) {}
+
+    /**
+     * The answer to a check.
+     *
+     * @param partial true if the node has left out the checks for which it would have to wait
+     */
+    public record Checked(boolean partial) {}
 
     /** The queue that a strategy has chosen for an operation. */
     public record Choice(Ulid operation, int choice) {}
@@ -92,14 +100,15 @@ public final class TransactionForms {
                     .rename("operations", "count")
                     .build();
 
-    public static final Operation<Check, Nothing> CHECK =
+    public static final Operation<Check, Checked> CHECK =
             Operation.of(
                     "transaction.check",
                     Form.builder(Check.class)
                             .as("operations", OPERATIONS)
                             .omitPreset("strict")
+                            .omitPreset("atOnce")
                             .build(),
-                    Nothing.FORM);
+                    Form.builder(Checked.class).omitPreset("partial").build());
 
     public static final Operation<Preparation, Nothing> PREPARE =
             Operation.of(

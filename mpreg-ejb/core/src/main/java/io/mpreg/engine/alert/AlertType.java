@@ -250,6 +250,20 @@ public enum AlertType {
             1,
             100,
             "The number of refused rows in the outbox of '{subject}' is {value}"),
+    /** The time for which an application's database has not answered its server. */
+    DATABASE_AWAY(
+            "application",
+            Unit.SECONDS,
+            5,
+            300,
+            "Application '{subject}' has not reached its database for {value}"),
+    /** The time that the work of a method has waited for a lock in its database. */
+    LOCK_WAIT(
+            "receiver",
+            Unit.SECONDS,
+            10,
+            300,
+            "Receiver '{subject}' has waited {value} for a lock in the database"),
     /** The status of an application's monitor: 1 is degraded, 2 critical. */
     APPLICATION("monitor", Unit.COUNT, 1, 2, "Monitor '{subject}' is not healthy"),
     /**
@@ -295,6 +309,8 @@ public enum AlertType {
         return this == LINK_DOWN
                 || this == APPLICATION
                 || this == RECEIVER
+                || this == DATABASE_AWAY
+                || this == LOCK_WAIT
                 || this == MEMBER_MISSING
                 || this == LEADER_MISSING
                 || this == REGISTRY_LEADER_MISSING

@@ -8,6 +8,8 @@ import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.UlidSource;
+import io.mpreg.wire.monitor.ApplicationSetup;
+import io.mpreg.wire.monitor.DatabaseReport;
 import io.mpreg.wire.monitor.MonitorReport;
 import io.mpreg.wire.monitor.MonitorReport.Retry;
 import io.mpreg.wire.monitor.OutboxState;
@@ -300,7 +302,31 @@ public final class ApplicationReports {
         out.value(Metric.OUTBOX_OLDEST_SECONDS, outbox.total().oldestMs() / 1e3, application);
     }
 
-    void measure(Alerts.Readings readings) {
+    private static void measure(
+            Alerts.Readings readings, String node, String application, DatabaseReport database) {
+        if (database.awayMs() > 0) {
+            readings.add(
+                    AlertType.DATABASE_AWAY,
+                    node + "/" + application,
+                    database.awayMs() / 1e3,
+                    (database.address().isEmpty() ? "" : database.address() + ": ")
+                            + database.problem());
+        }
+        for (DatabaseReport.LockWait wait : database.waits()) {
+            readings.add(
+                    AlertType.LOCK_WAIT,
+                    application + "/" + wait.receiver(),
+                    wait.waitedMs() / 1e3,
+                    wait.work() + " needs it; " + wait.holder());
+        }
+    }
+
+    void measure(String node, Alerts.Readings readings) {
+        for (MonitorReport one : setups()) {
+            one.setup()
+                    .flatMap(ApplicationSetup::database)
+                    .ifPresent(database -> measure(readings, node, one.application(), database));
+        }
         for (Listed one : worstReceivers()) {
             ReceiverReport receiver = one.receiver;
             if (receiver.state() != ReceiverReport.State.RUNNING) {

@@ -75,7 +75,7 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
         this.client = new MonitorReader(this, node);
         alerts.watch(client::measure);
         this.applications = new ApplicationReports(wall, ulids);
-        alerts.watch(applications::measure);
+        alerts.watch(readings -> applications.measure(node.node(), readings));
         this.timer = timers.upkeep(settings.interval(), this::rotate);
     }
 

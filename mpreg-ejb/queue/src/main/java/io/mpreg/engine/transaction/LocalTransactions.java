@@ -60,18 +60,31 @@ public final class LocalTransactions implements TransactionClient, EarlyDeclarer
 
     @Override
     public void check(DeferredOperation operation) {
-        check(operation, context.codec().edition());
+        check(operation, context.codec().edition(), false);
     }
 
-    /** Checks an operation for a client of the given edition. */
-    public void check(DeferredOperation operation, Edition edition) {
+    @Override
+    public boolean checkRow(DeferredOperation operation) {
+        return check(operation, context.codec().edition(), true);
+    }
+
+    /**
+     * Checks an operation for a client of the given edition.
+     *
+     * @param atOnce true to work like {@link #checkRow}
+     * @return false if it has left checks out for that
+     */
+    public boolean check(DeferredOperation operation, Edition edition, boolean atOnce) {
         table.checkOpen();
-        if (EarlyOperations.isMarked(operation)) {
+        boolean partial = atOnce && !runner.knowsAll();
+        if (EarlyOperations.isMarked(operation)
+                || (partial && OperationRunner.isRouted(operation))) {
             runner.admitEarly(caller, operation);
         } else {
             runner.check(caller, operation);
         }
         runner.checkTimes(context, operation, edition);
+        return !partial;
     }
 
     @Override

@@ -67,6 +67,16 @@ final class OperationRunner {
                 || operation instanceof DeferredOperation.SendVia;
     }
 
+    /** Returns whether the check of an operation needs the cluster's queues and bindings. */
+    static boolean isRouted(DeferredOperation operation) {
+        return isSend(operation) || operation instanceof DeferredOperation.Publish;
+    }
+
+    /** Returns whether this node can route a message without a wait. */
+    boolean knowsAll() {
+        return queues.knowsAll();
+    }
+
     /** Checks an operation without keeping capacity or advancing a rotation of queues. */
     void check(Caller sender, DeferredOperation operation) {
         if (operation instanceof DeferredOperation.SendVia routed

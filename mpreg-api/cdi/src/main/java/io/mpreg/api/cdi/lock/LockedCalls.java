@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -105,7 +104,18 @@ public final class LockedCalls {
         if (outside && method.leavesThread()) {
             return call.proceed();
         }
-        return under(method, call.getMethod(), call.getParameters(), call::proceed);
+        return under(method, call.getMethod(), call.getParameters(), release -> call.proceed());
+    }
+
+    /** Work under a lock. */
+    @FunctionalInterface
+    public interface Locked {
+        /**
+         * Does the work.
+         *
+         * @param release frees the lock from any thread, if the method is sure not to begin
+         */
+        @Nullable Object call(Runnable release) throws Exception;
     }
 
     /**
@@ -113,16 +123,15 @@ public final class LockedCalls {
      * then calls the method, which shares the lock.
      */
     public @Nullable Object ahead(
-            Method member, Supplier<@Nullable Object[]> arguments, Callable<?> work)
-            throws Exception {
+            Method member, Supplier<@Nullable Object[]> arguments, Locked work) throws Exception {
         LockedMethod method = methods.get(member);
         return method == null || method.leavesThread()
-                ? work.call()
+                ? work.call(() -> {})
                 : under(method, member, arguments.get(), work);
     }
 
     private @Nullable Object under(
-            LockedMethod method, Method member, @Nullable Object[] arguments, Callable<?> work)
+            LockedMethod method, Method member, @Nullable Object[] arguments, Locked work)
             throws Exception {
         LockSpec spec = method.spec(arguments, node.application().settings());
         List<Object> ofThread = List.of(Thread.currentThread(), spec.name());
@@ -138,7 +147,7 @@ public final class LockedCalls {
             if (grant.share() && !transactions.addGuard(ofTransaction, grant)) {
                 grant.release();
             }
-            Object result = work.call();
+            Object result = work.call(grant::abandon);
             return result instanceof CompletionStage<?> stage && grant.share()
                     ? releaseAfter(stage, grant, member.getReturnType())
                     : result;
@@ -198,9 +207,16 @@ public final class LockedCalls {
             this.lock = lock;
         }
 
+        /** Releases the lock for all holders. */
+        void abandon() {
+            if (holders.getAndSet(0) > 0) {
+                lock.close();
+            }
+        }
+
         /** Adds a holder, unless a timeout of the transaction has released the lock. */
         boolean share() {
-            return holders.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
+            return holders.getAndUpdate(count -> count <= 0 ? count : count + 1) > 0;
         }
 
         @Override

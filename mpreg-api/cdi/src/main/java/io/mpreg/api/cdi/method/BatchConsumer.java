@@ -82,6 +82,10 @@ final class BatchConsumer {
     }
 
     private void take() {
+        if (calls.standby().isDue()) {
+            calls.standby().until(() -> true, this::take);
+            return;
+        }
         PullConsumer<Object> from;
         synchronized (this) {
             from = source;

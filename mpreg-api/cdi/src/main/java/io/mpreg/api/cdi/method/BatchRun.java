@@ -183,6 +183,7 @@ final class BatchRun {
         try {
             calls.process(
                     delivery,
+                    this::giveBackWaiting,
                     () -> {
                         held.lease().end();
                         afterOne(delivery);
@@ -224,7 +225,11 @@ final class BatchRun {
         Runnable cancelTimer = afterRunTime(() -> overdue(messages, call));
         SignalIds.Call signals = terms.signalIds.enterBatch();
         try {
-            calls.processTogether(deliveries, part.sender().orElseThrow(), terms.list)
+            calls.processTogether(
+                            deliveries,
+                            part.sender().orElseThrow(),
+                            terms.list,
+                            () -> handBack(messages))
                     .whenComplete(
                             (settled, failure) -> {
                                 cancelTimer.run();
@@ -234,6 +239,12 @@ final class BatchRun {
             SignalIds.leave(signals);
             call.returned();
         }
+    }
+
+    /* The call keeps its place, and finds its leases ended when it returns. */
+    private void handBack(List<Held> messages) {
+        messages.forEach(Held::giveBack);
+        giveBackWaiting();
     }
 
     private Runnable afterRunTime(Runnable action) {
@@ -281,11 +292,15 @@ final class BatchRun {
 
     /** Gives back the messages that have not run, and frees the place once. */
     private void end(Duration pause) {
-        for (Part part = parts.poll(); part != null; part = parts.poll()) {
-            part.messages().forEach(Held::giveBack);
-        }
+        giveBackWaiting();
         if (over.compareAndSet(false, true)) {
             whenOver.accept(pause);
+        }
+    }
+
+    private void giveBackWaiting() {
+        for (Part part = parts.poll(); part != null; part = parts.poll()) {
+            part.messages().forEach(Held::giveBack);
         }
     }
 

@@ -37,7 +37,8 @@ record ConsumerCalls(
         FailedDeliveries failed,
         DeliveryLeases leases,
         Duration maxRunTime,
-        BusyLocks locks)
+        BusyLocks locks,
+        Standby standby)
         implements ConsumerDispatch.Method {
 
     @Override
@@ -53,7 +54,7 @@ record ConsumerCalls(
 
     /* A delivery that arrives while the application stops returns to its queue. */
     @Override
-    public void process(Delivery<Object> delivery, Runnable ended) {
+    public void process(Delivery<Object> delivery, Runnable handedBack, Runnable ended) {
         if (!running.enter()) {
             ended.run();
             FailedDeliveries.logFailure(delivery.nack(Refusal.release()));
@@ -64,7 +65,7 @@ record ConsumerCalls(
             Callers callers = node.callers();
             Identity sender = method.guard().admit(delivery.headers(), callers);
             if (method.transaction().applies()) {
-                method.guard().call(sender, callers, () -> callInTransaction(delivery));
+                method.guard().call(sender, callers, () -> callInTransaction(delivery, handedBack));
             } else if (method.guard().call(sender, callers, () -> callApart(arguments(delivery)))
                     instanceof CompletionStage<?> stage) {
                 later = true;
@@ -86,10 +87,14 @@ record ConsumerCalls(
     /**
      * Calls the method for several deliveries of one sender, and settles them if that succeeds.
      *
+     * @param handBack gives them back, if the database falls silent
      * @return whether they are settled; a failure is that of the call, and has settled none
      */
     CompletionStage<Boolean> processTogether(
-            List<Delivery<Object>> deliveries, Identity sender, ConsumerMethod.Batch list) {
+            List<Delivery<Object>> deliveries,
+            Identity sender,
+            ConsumerMethod.Batch list,
+            Runnable handBack) {
         if (!running.enter()) {
             return CompletableFuture.completedFuture(false);
         }
@@ -105,7 +110,7 @@ record ConsumerCalls(
                                     node.callers(),
                                     () ->
                                             joins
-                                                    ? callInTransaction(batch, arguments)
+                                                    ? callInTransaction(batch, arguments, handBack)
                                                     : callApart(arguments));
             worked =
                     result instanceof CompletionStage<?> stage
@@ -128,7 +133,8 @@ record ConsumerCalls(
                 });
     }
 
-    private @Nullable Object callInTransaction(TransactedBatch batch, @Nullable Object[] arguments)
+    private @Nullable Object callInTransaction(
+            TransactedBatch batch, @Nullable Object[] arguments, Runnable handBack)
             throws Exception {
         return invoker.inContext(
                 () ->
@@ -137,6 +143,7 @@ record ConsumerCalls(
                                         batch,
                                         method.annotation().group(),
                                         maxRunTime,
+                                        cause -> handBack.run(),
                                         () -> running.awaited(call(arguments))));
     }
 
@@ -144,7 +151,8 @@ record ConsumerCalls(
      * Settles after the commit, which is within the request context for the sake of entity
      * listeners.
      */
-    private @Nullable Object callInTransaction(Delivery<Object> delivery) throws Exception {
+    private @Nullable Object callInTransaction(Delivery<Object> delivery, Runnable handedBack)
+            throws Exception {
         return invoker.inContext(
                 () -> {
                     Optional<CompletionStage<Boolean>> refusal =
@@ -153,6 +161,10 @@ record ConsumerCalls(
                                             delivery,
                                             method.annotation().group(),
                                             maxRunTime,
+                                            cause -> {
+                                                handedBack.run();
+                                                failed.postpone(delivery, cause);
+                                            },
                                             this::callAndWait);
                     if (refusal.isPresent()) {
                         FailedDeliveries.logFailure(refusal.get());

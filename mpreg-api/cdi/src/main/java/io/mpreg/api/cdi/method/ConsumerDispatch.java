@@ -62,6 +62,9 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
     private int active;
     private boolean watched;
 
+    /** The methods for which the queue was told to send nothing. */
+    private final Set<Lane> paused = new HashSet<>();
+
     /**
      * The messages that were given back, until the first of them comes again. Any other delivery
      * before that may have been on its way already, and would overtake them.
@@ -83,9 +86,12 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
         /**
          * Calls the method and settles the delivery.
          *
+         * @param handedBack runs before the delivery returns to its queue while the call hangs
          * @param ended runs when the call has ended
          */
-        void process(Delivery<Object> delivery, Runnable ended);
+        void process(Delivery<Object> delivery, Runnable handedBack, Runnable ended);
+
+        Standby standby();
 
         CallsInFlight running();
 
@@ -184,6 +190,10 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
                 call.release();
                 return;
             }
+            if (call.canReturn() && (call.method.standby().isDue() || paused.contains(call.lane))) {
+                decline(call);
+                return;
+            }
             while (waiting.size() >= MAX_WAITING && !call.method.running().isStopping()) {
                 wait(STALL.toMillis());
             }
@@ -198,8 +208,35 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
         start(here ? run(call) : call);
     }
 
+    /* A queue forgets the pause when it moves, so each delivery repeats it. */
+    private void decline(Call call) {
+        call.lease.end();
+        pause(call.lane);
+        call.method.failed().postpone(call.delivery, "the database is away");
+    }
+
+    /** Leaves the messages to other consumers until a method's database is back. */
+    private synchronized void pause(Lane lane) {
+        paused.add(lane);
+        giveBack(0);
+        lane.method.standby().until(() -> hasPlace(lane), () -> resume(lane));
+    }
+
+    private synchronized void resume(Lane lane) {
+        paused.remove(lane);
+        sendPrefetch(0);
+    }
+
+    private void sendPrefetch(int deliveries) {
+        prefetch.send(paused.isEmpty() ? deliveries : DistantConsumer.PAUSE);
+    }
+
+    private synchronized boolean hasPlace(Lane lane) {
+        return active < concurrency && lane.active < lane.concurrency;
+    }
+
     private boolean takePlace(Call call) {
-        if (active == concurrency || call.lane.active == call.lane.concurrency) {
+        if (!hasPlace(call.lane)) {
             return false;
         }
         active++;
@@ -268,7 +305,7 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
             called = !call.isTakenBack() && call.lease.start(() -> overdue(call));
             if (called) {
                 call.begun = prefetch.isDistant() ? threads.nanos() : 0;
-                call.method.process(call.delivery, () -> end(call));
+                call.method.process(call.delivery, () -> pause(call.lane), () -> end(call));
             }
         } catch (RuntimeException | Error e) {
             called = false;
@@ -311,7 +348,7 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
             }
         } else if (call.begun != 0
                 && prefetch.called(call.begun, threads.nanos(), call.delivery.payload().weight())) {
-            prefetch.send(prefetch.size());
+            sendPrefetch(prefetch.size());
         }
         active--;
         call.lane.active--;
@@ -345,7 +382,7 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
     /* The size goes first, or the queue would deliver the messages here again at once. */
     private void giveBack(long slowCallNanos) {
         prefetch.reset(slowCallNanos);
-        prefetch.send(0);
+        sendPrefetch(0);
         for (Iterator<Call> all = waiting.iterator(); all.hasNext(); ) {
             Call call = all.next();
             if (call.canReturn()) {

@@ -323,6 +323,7 @@ record ConsumerMethod(
                 failed,
                 leases,
                 maxRunTime,
-                new BusyLocks(signature.method(), application.threads()::millis));
+                new BusyLocks(signature.method(), application.threads()::millis),
+                new Standby(transaction::obstacle, receiver, node));
     }
 }

@@ -10,6 +10,7 @@ import io.mpreg.api.Value;
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.outbox.DatabaseCall;
 import io.mpreg.api.cdi.startup.HeldCall;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
 import io.mpreg.api.cdi.transaction.InboxShare;
@@ -22,6 +23,7 @@ import io.mpreg.api.spi.BeforeBody;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.Outage;
 import io.mpreg.api.spi.RootCause;
+import io.mpreg.api.spi.WaitingCall;
 import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.client.FailureRule;
@@ -238,11 +240,20 @@ final class FunctionCalls {
                     () ->
                             transaction.run(
                                     "mpreg.function." + name,
+                                    "function '" + name + "'",
                                     message,
                                     node.application().settings().maxRunTime(),
+                                    cause -> refuse(context, cause),
                                     body));
         }
         return left.get();
+    }
+
+    /** Sends a call whose thread hangs to another provider. */
+    static void refuse(RpcContext context, String cause) {
+        if (context instanceof WaitingCall waiting) {
+            waiting.refuse("'" + context.function() + "' cannot run here, because " + cause);
+        }
     }
 
     private boolean publishAtCommit(RpcContext context, Object value) {
@@ -294,14 +305,18 @@ final class FunctionCalls {
             return null;
         }
         Ulid id = new Ulid(context.requestId().hashCode(), context.command().hashCode());
-        boolean free = rule.judge(id, cause).isPresent();
+        boolean free = rule.judge(id, cause).isPresent() || DatabaseCall.isLockedOut(cause);
         if (BeforeBody.of(cause, method.signature().method()).isPresent()) {
-            return CallRefusal.of("'" + name + "' has not run: " + RootCause.describe(cause));
+            return notRun(cause);
         }
         if (running.isStopping()) {
             return lost("has stopped during the call", failure);
         }
         return free ? lost("cannot run it now", failure) : withRootCause(cause);
+    }
+
+    private MpregException notRun(Throwable cause) {
+        return CallRefusal.of("'" + name + "' has not run: " + RootCause.describe(cause));
     }
 
     /*
@@ -326,19 +341,26 @@ final class FunctionCalls {
         }
         if (message.isPresent() && retries) {
             if (rule.judge(message.get(), cause).isPresent()) {
-                return lost("cannot run it now", failure);
+                return postponed(cause, failure);
             }
             return withRootCause(cause);
         }
         receiver.failed(cause);
         if (message.isPresent() && BeforeBody.of(cause, method.signature().method()).isPresent()) {
-            return lost("cannot run it now", failure);
+            return postponed(cause, failure);
         }
         // A caller may catch the exception of Fault Tolerance by its type.
         Outage outage = Outage.of(failure);
         return outage == Outage.NONE || outage == Outage.CALL_REFUSED
                 ? null
                 : lost(outage.predicate(), failure);
+    }
+
+    /* What keeps this provider from beginning need not hinder another, unless it is a lock. */
+    private MpregException postponed(Throwable cause, Throwable failure) {
+        return BeforeBody.of(cause, method.signature().method()).orElse(null) == BeforeBody.GUARD
+                ? notRun(cause)
+                : lost("cannot run it now", failure);
     }
 
     /**

@@ -2,7 +2,6 @@ package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.spi.DistantConsumer;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -103,7 +102,10 @@ final class Prefetch {
 
     /** Tells the node a size, and measures the round trip. */
     void send(int deliveries) {
-        DistantConsumer known = Objects.requireNonNull(consumer);
+        DistantConsumer known = consumer;
+        if (known == null) {
+            return;
+        }
         long begun = nanos.getAsLong();
         CompletionStage<Boolean> answer;
         try {

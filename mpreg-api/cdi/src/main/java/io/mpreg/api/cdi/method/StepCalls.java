@@ -12,7 +12,6 @@ import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.outbox.StepKey;
 import io.mpreg.api.cdi.outbox.StepOutcome;
 import io.mpreg.api.cdi.transaction.InboxShare;
-import io.mpreg.api.cdi.transaction.MethodNotCalledException;
 import io.mpreg.api.cdi.transaction.StepTransaction;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.MpregTouches;
@@ -26,6 +25,7 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -74,17 +74,23 @@ final class StepCalls {
                             + " has no effect, because its steps have no rows; they need edition 0.5, mpreg.client.outbox, and a method that stays in MPREG's transaction");
         }
         try (FreeWait wait = new FreeWait(context, application.threads())) {
-            Callable<?> work =
-                    () ->
-                            inPlace(
-                                    context,
-                                    wait,
-                                    () ->
-                                            terms.isInquiry()
-                                                    ? inquire(context, terms)
-                                                    : call(context, terms, method));
+            LockedCalls.Locked work =
+                    release -> {
+                        Consumer<String> handBack =
+                                cause -> {
+                                    FunctionCalls.refuse(context, cause);
+                                    release.run();
+                                };
+                        return inPlace(
+                                context,
+                                wait,
+                                () ->
+                                        terms.isInquiry()
+                                                ? inquire(context, terms, handBack)
+                                                : call(context, terms, handBack, method));
+                    };
             return terms.isInquiry() || leavesThread
-                    ? work.call()
+                    ? work.call(() -> {})
                     : busy.during(() -> declared.locks().ahead(member, arguments, work));
         }
     }
@@ -105,7 +111,8 @@ final class StepCalls {
         }
     }
 
-    private @Nullable Object call(RpcContext context, StepTry terms, Callable<?> method)
+    private @Nullable Object call(
+            RpcContext context, StepTry terms, Consumer<String> handBack, Callable<?> method)
             throws Exception {
         if (!transaction.applies()) {
             return method.call();
@@ -115,6 +122,7 @@ final class StepCalls {
                         StepKey.of(context, terms),
                         terms,
                         application.settings().maxRunTime(),
+                        handBack,
                         () -> {
                             Object value = running.awaited(method.call());
                             return () -> reportable(value, terms);
@@ -149,7 +157,8 @@ final class StepCalls {
         }
     }
 
-    private Payload inquire(RpcContext context, StepTry terms) throws MethodNotCalledException {
+    private Payload inquire(RpcContext context, StepTry terms, Consumer<String> handBack)
+            throws Exception {
         if (!transaction.keepsRows()) {
             if (touches(MpregTouches.Scope.NOTHING)) {
                 return StepOutcome.VOID.report();
@@ -158,7 +167,7 @@ final class StepCalls {
         }
         boolean voids = terms.purpose() == StepTry.Purpose.VOID || declared.touches().isPresent();
         return transaction
-                .inquire(StepKey.of(context, terms), voids)
+                .inquire(StepKey.of(context, terms), voids, handBack)
                 .filter(outcome -> voids || !outcome.equals(StepOutcome.VOID))
                 .orElseThrow(
                         () ->

@@ -27,7 +27,8 @@ record SubscriberListener(
         BeanInvoker invoker,
         CallsInFlight running,
         NodeTracker node,
-        SubscriberCalls calls)
+        SubscriberCalls calls,
+        SubscriberSeat seat)
         implements KeptListener<Object> {
 
     @Override
@@ -71,16 +72,19 @@ record SubscriberListener(
 
     @SuppressWarnings("try") // the place only needs closing
     private @Nullable Object callInTransaction(Message<Object> message) throws Exception {
-        String name = "mpreg.durable." + spec.durable().orElseThrow();
+        String name = spec.durable().orElseThrow();
+        Callable<?> transaction =
+                () ->
+                        method.transaction()
+                                .run(
+                                        "mpreg.durable." + name,
+                                        "the persistent name '" + name + "'",
+                                        message.id(),
+                                        settings().maxRunTime(),
+                                        cause -> seat.vacate(),
+                                        () -> callAndWait(arguments(message)));
         try (InboxShare.Place place = method.transaction().awaitPlace(1, running::isStopping)) {
-            return invoker.inContext(
-                    () ->
-                            method.transaction()
-                                    .run(
-                                            name,
-                                            message.id(),
-                                            settings().maxRunTime(),
-                                            () -> callAndWait(arguments(message))));
+            return seat.call(() -> invoker.inContext(transaction));
         }
     }
 

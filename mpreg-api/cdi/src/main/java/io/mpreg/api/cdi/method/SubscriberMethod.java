@@ -153,6 +153,8 @@ record SubscriberMethod(
     public TrackedRegistration<Subscription> tracked(
             BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver) {
         SubscriptionSpec spec = spec();
+        SubscriberSeat seat =
+                new SubscriberSeat(new Standby(transaction::obstacle, receiver, node), node);
         SubscriberListener listener =
                 new SubscriberListener(
                         this,
@@ -160,17 +162,21 @@ record SubscriberMethod(
                         invoker,
                         running,
                         node,
-                        new SubscriberCalls(spec, signature.method(), receiver, running, node));
+                        new SubscriberCalls(spec, signature.method(), receiver, running, node),
+                        seat);
         MethodSignature.PayloadParameter payload = signature.payloads().get(0);
-        return new TrackedRegistration<>(
-                "subscriber "
-                        + DefinitionErrors.name(signature.method())
-                        + " to "
-                        + String.join(", ", annotation.value()),
-                (client, id) ->
-                        client.topics()
-                                .<Object>subscribe(
-                                        id.map(spec::id).orElse(spec), payload.type(), listener));
+        return seat.of(
+                new TrackedRegistration<>(
+                        "subscriber "
+                                + DefinitionErrors.name(signature.method())
+                                + " to "
+                                + String.join(", ", annotation.value()),
+                        (client, id) ->
+                                client.topics()
+                                        .<Object>subscribe(
+                                                id.map(spec::id).orElse(spec),
+                                                payload.type(),
+                                                listener)));
     }
 
     private SubscriptionSpec spec() {

@@ -293,10 +293,7 @@ public final class Prerequisites implements Receivers.Channels {
      *     and its row can carry the other declarations
      */
     public boolean allowCheck(DeferredOperation row) {
-        if (areMet() || isPlainPublication(row)) {
-            return true;
-        }
-        List<Prerequisite> durable = unmet(needs.of(row).and(one -> one.durable));
+        List<Prerequisite> durable = durableOf(row);
         long began = node.application().threads().millis();
         for (Prerequisite one : durable) {
             tryAll(one::equals);
@@ -307,6 +304,17 @@ public final class Prerequisites implements Receivers.Channels {
         }
         return row instanceof DeferredOperation.Publish
                 || durable.stream().allMatch(Prerequisite::isMet);
+    }
+
+    /** Returns whether a message for the outbox has durable declarations that are not made. */
+    public boolean precede(DeferredOperation row) {
+        return !durableOf(row).isEmpty();
+    }
+
+    private List<Prerequisite> durableOf(DeferredOperation row) {
+        return areMet() || isPlainPublication(row)
+                ? List.of()
+                : unmet(needs.of(row).and(one -> one.durable));
     }
 
     private static boolean isPlainPublication(DeferredOperation operation) {

@@ -6,6 +6,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.pull.PullConsumer;
+import io.mpreg.api.spi.Abandonable;
 import io.mpreg.api.spi.RootCause;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.client.Receiver;
@@ -45,8 +46,10 @@ public final class TrackedRegistration<R extends Registration> {
     private volatile Runnable beforeEnd = () -> {};
     private final List<Receiver> receivers = new CopyOnWriteArrayList<>();
 
-    /** The last registration that has lost its right. */
+    /** The last registration that has lost its right, or was suspended. */
     private volatile @Nullable R denied;
+
+    private volatile boolean suspended;
 
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -133,6 +136,30 @@ public final class TrackedRegistration<R extends Registration> {
         retry = action;
     }
 
+    /** Ends it at its node, without a wait for its listener, until {@link #resume}. */
+    public void suspend() {
+        lock.lock();
+        try {
+            suspended = true;
+            Registered<R> now = registered;
+            if (now != null && now.registration() != denied) {
+                denied = now.registration();
+                if (now.registration() instanceof Abandonable waits) {
+                    waits.abandon();
+                }
+                closeQuietly(now.registration());
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Has it made again. */
+    public void resume() {
+        suspended = false;
+        Optional.ofNullable(retry).ifPresent(Runnable::run);
+    }
+
     boolean isAt(AttachedNode node) {
         Registered<R> now = registered;
         return now != null && now.at().isSame(node) && now.registration() != denied;
@@ -179,7 +206,7 @@ public final class TrackedRegistration<R extends Registration> {
             if (!isCurrent.test(node)) {
                 return false;
             }
-            if (!isOpen() || isAt(node)) {
+            if (!isOpen() || suspended || isAt(node)) {
                 return true;
             }
             Registered<R> before = registered;

@@ -16,6 +16,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
@@ -38,10 +39,14 @@ final class Database {
     private final Executor background;
     private final Predicate<DataSource> isOutsideJta;
     private final SqlFailures failures;
+    private final LongAdder answers;
     private final AtomicReference<@Nullable CompletableFuture<DataSource>> setup =
             new AtomicReference<>();
     private volatile @Nullable DataSource found;
     private volatile Dialect dialect = Dialect.OTHER;
+    private volatile Sessions sessions = Sessions.UNKNOWN;
+    private volatile String product = "";
+    private volatile String address = "";
     private volatile Substring substring = Substring.SHORT;
     private volatile boolean outsideJta;
     private volatile boolean checked;
@@ -56,11 +61,12 @@ final class Database {
             ApplicationHost host,
             Executor background,
             Predicate<DataSource> isOutsideJta) {
-        this(new SqlFailures(name, false), host, background, isOutsideJta);
+        this(new SqlFailures(name, false), new LongAdder(), host, background, isOutsideJta);
     }
 
     private Database(
             SqlFailures failures,
+            LongAdder answers,
             ApplicationHost host,
             Executor background,
             Predicate<DataSource> isOutsideJta) {
@@ -69,13 +75,14 @@ final class Database {
         this.background = background;
         this.isOutsideJta = isOutsideJta;
         this.failures = failures;
+        this.answers = answers;
     }
 
     /**
      * Returns this database with the table of steps too. Other work goes on while that is missing.
      */
     Database withSteps() {
-        return new Database(new SqlFailures(name, true), host, background, isOutsideJta);
+        return new Database(new SqlFailures(name, true), answers, host, background, isOutsideJta);
     }
 
     /** Work with a connection. */
@@ -107,6 +114,33 @@ final class Database {
         return dialect;
     }
 
+    Sessions sessions() {
+        return sessions;
+    }
+
+    String product() {
+        return product;
+    }
+
+    /** Returns its host, port and name; empty if they are unknown. */
+    String address() {
+        return address;
+    }
+
+    /** Returns a number that rises whenever the database has answered. */
+    long answers() {
+        return answers.sum();
+    }
+
+    void answered() {
+        answers.increment();
+    }
+
+    private <T> T answered(T result) {
+        answered();
+        return result;
+    }
+
     /** Returns the expression for some characters of a column, of which the first is 1. */
     String part(String column, int first, int length) {
         return substring.of(column, first, length);
@@ -128,7 +162,7 @@ final class Database {
                         "does not take part in JTA transactions; name the application's JTA data source",
                         null);
             }
-            return work.run(connection);
+            return answered(work.run(connection));
         } catch (SQLException e) {
             throw failed(e);
         }
@@ -148,7 +182,7 @@ final class Database {
                 T result = work.run(connection);
                 connection.commit();
                 restore(connection);
-                return result;
+                return answered(result);
             } catch (SQLException | RuntimeException | Error e) {
                 rollBack(connection, e);
                 throw e;
@@ -165,7 +199,7 @@ final class Database {
     <T> T single(Work<T> work) {
         try (Connection connection = connect()) {
             if (!lowersIsolation || dialect != Dialect.POSTGRESQL) {
-                return committingEach(connection, work);
+                return answered(committingEach(connection, work));
             }
         } catch (SQLException e) {
             throw failed(e);
@@ -330,7 +364,11 @@ final class Database {
         try (Connection connection = source.getConnection()) {
             connection.setAutoCommit(true);
             dialect = Dialect.of(connection);
-            embedded = JdbcUrls.isEmbedded(connection.getMetaData().getURL());
+            sessions = Sessions.of(connection, dialect);
+            product = connection.getMetaData().getDatabaseProductName();
+            String url = connection.getMetaData().getURL();
+            embedded = JdbcUrls.isEmbedded(url);
+            address = JdbcUrls.address(url);
             isolation = connection.getTransactionIsolation();
             // InnoDB reads without locks, and a binary log of statements needs its level.
             lowersIsolation =

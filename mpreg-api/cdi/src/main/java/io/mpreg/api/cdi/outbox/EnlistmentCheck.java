@@ -39,7 +39,8 @@ record EnlistmentCheck(InboxTable inbox, Executor context, TrialTransaction tria
     private boolean insert(DataSource source, Ulid id) throws SQLException {
         try (Connection connection = source.getConnection()) {
             return inbox.insert(
-                    connection, Dialect.of(connection), "mpreg.enlistment-check", "", id);
+                    new RowWriter(connection, Dialect.of(connection)),
+                    new InboxKey("mpreg.enlistment-check", "", id));
         }
     }
 }

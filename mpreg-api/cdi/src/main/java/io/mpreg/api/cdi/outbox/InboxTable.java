@@ -3,7 +3,6 @@ package io.mpreg.api.cdi.outbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mpreg.api.Headers;
-import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.Sha256;
@@ -32,9 +31,10 @@ import java.util.Optional;
  */
 record InboxTable(InstantSource clock, Duration retention) {
 
+    static final int STATEMENT_TIMEOUT_S = 5;
+
     private static final int RECEIVER_LENGTH = 512;
     private static final int PURGE_ROWS = 500;
-    private static final int STATEMENT_TIMEOUT_S = 5;
     private static final String INSERT =
             "INSERT INTO MPREG_INBOX (ID, RECEIVER, EXPIRES) VALUES (?, ?, ?)";
     private static final Comparator<Key> ORDER =
@@ -47,52 +47,48 @@ record InboxTable(InstantSource clock, Duration retention) {
      *
      * @return false if the group has processed it already
      */
-    boolean insert(Connection connection, Dialect dialect, String queue, String group, Ulid id)
-            throws SQLException {
-        String receiver = receiver(queue, group);
+    boolean insert(RowWriter writer, InboxKey message) throws SQLException {
+        String id = message.message().toString();
+        String receiver = receiver(message.source(), message.group());
         long expires = clock.millis() + Millis.of(retention);
-        if (fits(receiver, dialect)) {
-            Key key = new Key(id.toString(), receiver);
-            if (insert(connection, dialect, key, expires)) {
+        if (fits(receiver, writer.dialect())) {
+            Key key = new Key(id, receiver);
+            if (writer.insert(INSERT, row(key, expires))) {
                 return true;
             }
             // PostgreSQL allows no query now, and needs none: it compares texts exactly.
-            if (!dialect.survivesFailure() || !isTakenByAnother(connection, key)) {
+            if (!writer.dialect().survivesFailure()
+                    || !isTakenByAnother(writer.connection(), key)) {
                 return false;
             }
             // The other group's row leads to the digest, so it must last as long.
-            extend(connection, key, expires);
+            extend(writer, key, expires);
         }
-        return insert(connection, dialect, new Key(id.toString(), digest(receiver)), expires);
+        return writer.insert(INSERT, row(new Key(id, digest(receiver)), expires));
     }
 
     /**
-     * Records several messages with one batch of statements.
+     * Records several messages.
      *
      * @return false if the key of one is taken; the transaction must then be rolled back
      */
-    boolean insertAll(Connection connection, Dialect dialect, List<InboxKey> messages)
-            throws SQLException {
+    boolean insertAll(RowWriter writer, List<InboxKey> messages) throws SQLException {
         long expires = clock.millis() + Millis.of(retention);
         // Two consumers with some of the same messages take the locks in one order.
-        List<Key> keys = messages.stream().map(one -> key(one, dialect)).sorted(ORDER).toList();
-        try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
-            for (Key key : keys) {
-                bind(insert, 1, key);
-                insert.setLong(3, expires);
-                insert.addBatch();
-            }
-            insert.executeBatch();
-            return true;
-        } catch (SQLException e) {
-            // Some drivers give the cause only as the next exception.
-            for (SQLException one = e; one != null; one = one.getNextException()) {
-                if (SqlErrors.isDuplicateKey(one, dialect)) {
-                    return false;
-                }
-            }
-            throw e;
-        }
+        return writer.insertAll(
+                INSERT,
+                messages.stream()
+                        .map(one -> key(one, writer.dialect()))
+                        .sorted(ORDER)
+                        .map(key -> row(key, expires))
+                        .toList());
+    }
+
+    private static RowWriter.Values row(Key key, long expires) {
+        return insert -> {
+            bind(insert, 1, key);
+            insert.setLong(3, expires);
+        };
     }
 
     private static Key key(InboxKey message, Dialect dialect) {
@@ -103,11 +99,11 @@ record InboxTable(InstantSource clock, Duration retention) {
     }
 
     /** Returns whether the caller's transaction has a row that {@link #insert} has written. */
-    boolean contains(Connection connection, Dialect dialect, String queue, String group, Ulid id)
-            throws SQLException {
-        String receiver = receiver(queue, group);
-        return (fits(receiver, dialect) && contains(connection, new Key(id.toString(), receiver)))
-                || contains(connection, new Key(id.toString(), digest(receiver)));
+    boolean contains(Connection connection, Dialect dialect, InboxKey message) throws SQLException {
+        String id = message.message().toString();
+        String receiver = receiver(message.source(), message.group());
+        return (fits(receiver, dialect) && contains(connection, new Key(id, receiver)))
+                || contains(connection, new Key(id, digest(receiver)));
     }
 
     private static boolean contains(Connection connection, Key key) throws SQLException {
@@ -142,21 +138,6 @@ record InboxTable(InstantSource clock, Duration retention) {
         return "#" + Sha256.hex(receiver.getBytes(UTF_8));
     }
 
-    private static boolean insert(Connection connection, Dialect dialect, Key key, long expires)
-            throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
-            bind(insert, 1, key);
-            insert.setLong(3, expires);
-            insert.executeUpdate();
-            return true;
-        } catch (SQLException e) {
-            if (SqlErrors.isDuplicateKey(e, dialect)) {
-                return false;
-            }
-            throw e;
-        }
-    }
-
     /** Returns whether the row with this key has a name that only the collation finds equal. */
     private static boolean isTakenByAnother(Connection connection, Key key) throws SQLException {
         return storedReceiver(connection, key).filter(stored -> !isSame(stored, key)).isPresent();
@@ -179,15 +160,14 @@ record InboxTable(InstantSource clock, Duration retention) {
         }
     }
 
-    private static void extend(Connection connection, Key key, long expires) throws SQLException {
-        try (PreparedStatement update =
-                connection.prepareStatement(
-                        "UPDATE MPREG_INBOX SET EXPIRES = ? WHERE ID = ? AND RECEIVER = ? AND EXPIRES < ?")) {
-            update.setLong(1, expires);
-            bind(update, 2, key);
-            update.setLong(4, expires);
-            update.executeUpdate();
-        }
+    private static void extend(RowWriter writer, Key key, long expires) throws SQLException {
+        writer.update(
+                "UPDATE MPREG_INBOX SET EXPIRES = ? WHERE ID = ? AND RECEIVER = ? AND EXPIRES < ?",
+                update -> {
+                    update.setLong(1, expires);
+                    bind(update, 2, key);
+                    update.setLong(4, expires);
+                });
     }
 
     /** Returns whether a purge changes the table with one statement, and needs no transaction. */
@@ -270,10 +250,15 @@ record InboxTable(InstantSource clock, Duration retention) {
         }
     }
 
-    /* H2 keeps a statement's timeout for the whole session, which the application gets next. */
     static void limitTime(PreparedStatement statement, Dialect dialect) throws SQLException {
+        limitTime(statement, dialect, STATEMENT_TIMEOUT_S);
+    }
+
+    /* H2 keeps a statement's timeout for the whole session, which the application gets next. */
+    static void limitTime(PreparedStatement statement, Dialect dialect, int seconds)
+            throws SQLException {
         if (dialect != Dialect.H2) {
-            statement.setQueryTimeout(STATEMENT_TIMEOUT_S);
+            statement.setQueryTimeout(seconds);
         }
     }
 

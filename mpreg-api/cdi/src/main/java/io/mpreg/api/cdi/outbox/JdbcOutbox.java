@@ -5,9 +5,11 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.node.Prerequisites;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.EarlyOperations;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.MonitorLoop;
@@ -15,6 +17,7 @@ import io.mpreg.wire.Millis;
 import io.mpreg.wire.monitor.ApplicationSetup.OutboxDatabase;
 import io.mpreg.wire.transaction.OutboxOrder;
 import io.mpreg.wire.transaction.RefusalKind;
+import io.mpreg.wire.transaction.RelayClient;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +44,8 @@ public final class JdbcOutbox {
     private final Database database;
     private final OutboxTable table;
     private final RowsInMemory memory;
-    private final InboxTable inbox;
+    private final InboxRows inbox;
+    private final DatabaseWatch watch;
     private final StepRows steps;
     private final StepSweep sweep;
     private final OutboxRelay relay;
@@ -56,15 +60,6 @@ public final class JdbcOutbox {
      * it then.
      */
     private volatile boolean silent;
-
-    /**
-     * Whether a check has waited in vain since the node last decided about a row. One that is cut
-     * off answers each batch, and would hold up each transaction.
-     */
-    private volatile boolean skipsChecks;
-
-    /** Whether the inbox has got a row since its last purge. */
-    private volatile boolean claimed;
 
     private volatile boolean hasCommitted;
 
@@ -97,13 +92,16 @@ public final class JdbcOutbox {
                 new RowsInMemory(
                         application.settings().remote().isEmpty(),
                         OwnerCommits.of(node.host(), table.owner()));
-        this.inbox = new InboxTable(clock, settings.retention());
+        InboxTable inboxTable = new InboxTable(clock, settings.retention());
         this.database =
                 new Database(
                         dataSource,
                         node.host(),
                         this::runApart,
-                        new EnlistmentCheck(inbox, application.context(), trial)::isOutsideJta);
+                        new EnlistmentCheck(inboxTable, application.context(), trial)
+                                ::isOutsideJta);
+        this.inbox = new InboxRows(database, inboxTable);
+        this.watch = new DatabaseWatch(database, threads, this::runInContext);
         StepTable stepTable =
                 new StepTable(table.owner().application(), clock, settings.retention());
         this.steps = new StepRows(database, stepTable);
@@ -127,7 +125,7 @@ public final class JdbcOutbox {
                         settings.takeoverIsSet());
         this.receiver = new RelayNode(node, Map.of());
         this.loop = new RelayLoop(application.context(), this::step);
-        this.watchLoop = new RelayLoop(application.context(), this::watch);
+        this.watchLoop = new RelayLoop(application.context(), this::watchWriters);
         OutboxSearcher searcher = new OutboxSearcher(database, table, this::runInContext);
         this.monitor =
                 node.monitor(
@@ -179,6 +177,14 @@ public final class JdbcOutbox {
         return new CommittedStarts(database, table, this::runInContext);
     }
 
+    public InboxRows inbox() {
+        return inbox;
+    }
+
+    public DatabaseWatch watch() {
+        return watch;
+    }
+
     public StepRows steps() {
         return steps;
     }
@@ -189,6 +195,7 @@ public final class JdbcOutbox {
             loop.start(threads);
             watchLoop.start(threads);
             monitor.start();
+            watch.start();
         }
     }
 
@@ -196,6 +203,7 @@ public final class JdbcOutbox {
     public void stop() {
         if (running.getAndSet(true)) {
             memory.requireSearch();
+            watch.stop();
             // The last report tells what the last step of the relay has left.
             loop.stop();
             watchLoop.stop();
@@ -211,17 +219,26 @@ public final class JdbcOutbox {
     /** Returns the body of a new row, after the node's check if that is possible now. */
     RowBody checked(Identity caller, DeferredOperation operation) {
         try {
-            reachable(caller)
-                    .filter(any -> !skipsChecks && node.prerequisites().allowCheck(operation))
-                    .ifPresent(client -> client.check(operation));
+            if (reachable(caller).orElse(null) instanceof RelayClient client) {
+                check(client, operation);
+            }
         } catch (MpregException e) {
             if (OutboxOrder.isFinal(e)) {
                 throw e;
             }
             leaveToRelay(e);
-            skipsChecks = RefusalKind.isAbsence(e);
         }
         return new RowBody(operation, node.prerequisites().unmade().carriedBy(operation));
+    }
+
+    /* A node that is not current would make the declarations wait. The mark creates no queue. */
+    private void check(RelayClient client, DeferredOperation operation) {
+        Prerequisites declarations = node.prerequisites();
+        if (!declarations.precede(operation)
+                || (client.checkRow(EarlyOperations.mark(operation, Optional.empty()))
+                        && declarations.allowCheck(operation))) {
+            client.checkRow(operation);
+        }
     }
 
     /** Delivers committed invalidations ahead of the relay, if the node answers. */
@@ -243,44 +260,6 @@ public final class JdbcOutbox {
             start();
         }
         loop.wake();
-    }
-
-    /**
-     * Records in the caller's transaction that a consumer group processes a message.
-     *
-     * @return false if it has done so before; the transaction must then be rolled back
-     */
-    public boolean claim(InboxKey key) {
-        claimed = true;
-        return database.joined(
-                connection ->
-                        inbox.insert(
-                                connection,
-                                database.dialect(),
-                                key.source(),
-                                key.group(),
-                                key.message()));
-    }
-
-    /** Works like {@link #claim} for several messages, and returns false if one may be known. */
-    public boolean claimAll(List<InboxKey> keys) {
-        claimed = true;
-        return database.joined(connection -> inbox.insertAll(connection, database.dialect(), keys));
-    }
-
-    /**
-     * Returns whether the caller's transaction still has its {@link #claim}. A database that has
-     * rolled back at a deadlock goes on in a new transaction, without it.
-     */
-    public boolean hasClaim(InboxKey key) {
-        return database.joined(
-                connection ->
-                        inbox.contains(
-                                connection,
-                                database.dialect(),
-                                key.source(),
-                                key.group(),
-                                key.message()));
     }
 
     private Optional<TransactionClient> reachable(Identity caller) {
@@ -307,9 +286,6 @@ public final class JdbcOutbox {
         if (more) {
             silent = false;
         }
-        if (more && relay.wasDecidedSince(now)) {
-            skipsChecks = false;
-        }
         if (connected) {
             startsUntil = Long.MIN_VALUE;
             review(now);
@@ -317,12 +293,11 @@ public final class JdbcOutbox {
             // No other server can register the listeners that this one is about to.
             relay.keep();
         }
-        if (now >= nextPurge || (claimed && now >= nextBusyPurge)) {
-            claimed = false;
+        if (now >= nextPurge || (inbox.hasGrown() && now >= nextBusyPurge)) {
             // A purge that keeps failing must not slow the relay down.
             nextPurge = now + HOUSEKEEPING_MS;
             nextBusyPurge = nextPurge;
-            if (purge()) {
+            if (inbox.purge()) {
                 nextPurge = now;
                 return 0;
             }
@@ -348,17 +323,9 @@ public final class JdbcOutbox {
         }
     }
 
-    private long watch() {
+    private long watchWriters() {
         relay.watch();
         return RelayLoop.POLL_MS;
-    }
-
-    /* A silent server would keep the locks of a transaction. */
-    private boolean purge() {
-        Database.Work<Boolean> purge = connection -> inbox.purge(connection, database.dialect());
-        return InboxTable.purgesAtOnce(database.dialect())
-                ? database.single(purge)
-                : database.local(purge);
     }
 
     private void reportStuck() {

@@ -91,11 +91,6 @@ final class OutboxRelay {
         return Math.max(0, Math.min(untilReview, Math.min(own.pauseMs(), others.pauseMs())));
     }
 
-    /** Returns whether the node has decided about a row of this server since a time. */
-    boolean wasDecidedSince(long time) {
-        return own.wasDecidedSince(time);
-    }
-
     /** Keeps the rows of this server from the other relays, without delivering any. */
     void keep() {
         own.keep();

@@ -69,12 +69,6 @@ final class RowTransfer {
                                         && !RowDelivery.isTooEarly(one));
     }
 
-    /** Returns whether the node has decided about a row, which one that is cut off cannot. */
-    boolean isDecided() {
-        return !finished.isEmpty()
-                || refusals.values().stream().anyMatch(one -> !RefusalKind.isAbsence(one));
-    }
-
     /** Lets a row wait without offering it, and with it the rows that must follow it. */
     void holdBack(OutboxRow row, MpregException reason) {
         if (row.damage().isPresent() || order.holdBack(row.operation()).isEmpty()) {

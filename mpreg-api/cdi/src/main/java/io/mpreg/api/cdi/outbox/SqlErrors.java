@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.outbox;
 
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
+import java.sql.SQLTimeoutException;
 import java.sql.SQLTransientException;
 import java.util.List;
 import java.util.Objects;
@@ -33,6 +34,17 @@ final class SqlErrors {
     /** The classes of states for connections, deadlocks, lacking resources and shutdowns. */
     private static final List<String> TRANSIENT = List.of("08", "40", "53", "57");
 
+    /** The states of PostgreSQL, Derby and H2. */
+    private static final Set<String> LOCK_TIMEOUTS = Set.of("55P03", "40XL1", "HYT00");
+
+    private static final int MYSQL_LOCK_TIMEOUT = 1205;
+
+    /** The states that the drivers give that code. SQL Server has it too, for a deadlock. */
+    private static final Set<String> MYSQL_GENERAL = Set.of("HY000", "40001");
+
+    /** The states of PostgreSQL and Db2, MariaDB, and SQL Server. */
+    private static final Set<String> CANCELLED = Set.of("57014", "70100", "HY008");
+
     private SqlErrors() {}
 
     static boolean isDuplicateKey(SQLException failure, Dialect dialect) {
@@ -48,6 +60,27 @@ final class SqlErrors {
                             || (state(failure).equals("23000")
                                     && Set.of(1062, 1, 2601, 2627).contains(code));
         };
+    }
+
+    /** Returns whether a failure or one of its causes is a wait for a lock that was given up. */
+    static boolean isLockTimeout(Throwable failure) {
+        return chain(failure).stream()
+                .anyMatch(
+                        one ->
+                                one instanceof SQLException sql
+                                        && (LOCK_TIMEOUTS.contains(state(sql))
+                                                || (sql.getErrorCode() == MYSQL_LOCK_TIMEOUT
+                                                        && MYSQL_GENERAL.contains(state(sql)))));
+    }
+
+    /** Returns whether a statement was ended by its timeout. */
+    static boolean isCancelled(SQLException failure) {
+        return chain(failure).stream()
+                .anyMatch(
+                        one ->
+                                one instanceof SQLTimeoutException
+                                        || (one instanceof SQLException sql
+                                                && CANCELLED.contains(state(sql))));
     }
 
     /** Returns whether a statement has failed because a table, column or privilege is missing. */

@@ -35,9 +35,12 @@ public final class StepRows {
     /**
      * Stores an outcome. If it returns false, the step has one, and the transaction must roll back.
      */
-    public boolean insert(StepKey key, StepOutcome outcome) {
-        return database.joined(
-                connection -> table.insert(connection, database.dialect(), key, outcome));
+    public boolean insert(DatabaseCall call, StepKey key, StepOutcome outcome) {
+        return call.write(database, writer -> table.insert(writer, key, outcome), probe(key));
+    }
+
+    private DatabaseCall.Row probe(StepKey key) {
+        return writer -> table.insert(writer, key, StepOutcome.VOID);
     }
 
     /**
@@ -47,12 +50,10 @@ public final class StepRows {
      * @return the action that ends the row just before the commit, like {@link #insert}. It also
      *     returns false if the database has rolled back at a deadlock and gone on without the row
      */
-    public Predicate<StepOutcome> begin(StepKey key) {
+    public Predicate<StepOutcome> begin(DatabaseCall call, StepKey key) {
         StepKey own = key.provisional();
-        insert(own, StepOutcome.VOID);
+        insert(call, own, StepOutcome.VOID);
         return outcome ->
-                database.joined(
-                        connection ->
-                                table.rekey(connection, database.dialect(), own, key, outcome));
+                call.write(database, writer -> table.rekey(writer, own, key, outcome), probe(key));
     }
 }

@@ -54,52 +54,35 @@ record StepTable(String application, InstantSource clock, Duration retention) {
     }
 
     /** Inserts a row, and returns false if its key is taken. */
-    boolean insert(Connection connection, Dialect dialect, StepKey key, StepOutcome outcome)
-            throws SQLException {
+    boolean insert(RowWriter writer, StepKey key, StepOutcome outcome) throws SQLException {
         // An id that the column's character set had changed would look like that of an ended
         // workflow.
         String workflow = URLEncoder.encode(key.workflow(), StandardCharsets.UTF_8);
-        try (PreparedStatement insert =
-                connection.prepareStatement(
-                        "INSERT INTO MPREG_STEP (" + COLUMNS + ") VALUES (?, ?, ?, 0, ?, ?)")) {
-            insert.setString(1, key.id());
-            insert.setString(2, key.foreign() ? FOREIGN : application);
-            // Only an id from another cluster is too long, and nobody asks about those.
-            insert.setString(3, workflow.length() <= WORKFLOW_LENGTH ? workflow : key.id());
-            insert.setLong(4, nextDue(false));
-            insert.setBytes(5, outcome.write());
-            return takesKey(insert, dialect);
-        }
+        return writer.insert(
+                "INSERT INTO MPREG_STEP (" + COLUMNS + ") VALUES (?, ?, ?, 0, ?, ?)",
+                insert -> {
+                    insert.setString(1, key.id());
+                    insert.setString(2, key.foreign() ? FOREIGN : application);
+                    // Only an id from another cluster is too long, and nobody asks about those.
+                    insert.setString(3, workflow.length() <= WORKFLOW_LENGTH ? workflow : key.id());
+                    insert.setLong(4, nextDue(false));
+                    insert.setBytes(5, outcome.write());
+                });
     }
 
     /**
      * Gives a row another key and its outcome. Returns false if that key is taken, or the row is
      * gone.
      */
-    boolean rekey(
-            Connection connection, Dialect dialect, StepKey from, StepKey to, StepOutcome outcome)
+    boolean rekey(RowWriter writer, StepKey from, StepKey to, StepOutcome outcome)
             throws SQLException {
-        try (PreparedStatement update =
-                connection.prepareStatement(
-                        "UPDATE MPREG_STEP SET ID = ?, OUTCOME = ? WHERE ID = ?")) {
-            update.setString(1, to.id());
-            update.setBytes(2, outcome.write());
-            update.setString(3, from.id());
-            return takesKey(update, dialect);
-        }
-    }
-
-    /* It waits for a try that has the key and is committing, but only briefly: that server may be frozen. */
-    private static boolean takesKey(PreparedStatement change, Dialect dialect) throws SQLException {
-        InboxTable.limitTime(change, dialect);
-        try {
-            return change.executeUpdate() != 0;
-        } catch (SQLException e) {
-            if (SqlErrors.isDuplicateKey(e, dialect)) {
-                return false;
-            }
-            throw e;
-        }
+        return writer.update(
+                "UPDATE MPREG_STEP SET ID = ?, OUTCOME = ? WHERE ID = ?",
+                update -> {
+                    update.setString(1, to.id());
+                    update.setBytes(2, outcome.write());
+                    update.setString(3, from.id());
+                });
     }
 
     private long nextDue(boolean ended) {

@@ -56,7 +56,6 @@ final class WriterRelay {
     private long nextRelease = Long.MIN_VALUE;
     private long nextSearch = Long.MIN_VALUE;
     private long lastProgress = Long.MIN_VALUE;
-    private long lastDecision = Long.MIN_VALUE;
     private long claimPauseMs;
 
     /** Whether the next batch comes from the table even if memory has all own rows. */
@@ -113,11 +112,6 @@ final class WriterRelay {
     /** Returns whether a row has left through this relay since a time. */
     boolean hasMovedSince(long time) {
         return lastProgress >= time;
-    }
-
-    /** Returns whether the node has decided about a row of a step that began at or after a time. */
-    boolean wasDecidedSince(long time) {
-        return lastDecision >= time;
     }
 
     /** Makes the next batch come from the table, for rows that this deployment has not written. */
@@ -284,9 +278,6 @@ final class WriterRelay {
         }
         if (transfer.isTroubled()) {
             turns.troubled(parts.millis().getAsLong());
-        }
-        if (transfer.isDecided()) {
-            lastDecision = now;
         }
         if (!transfer.finished().isEmpty()) {
             lastProgress = now;

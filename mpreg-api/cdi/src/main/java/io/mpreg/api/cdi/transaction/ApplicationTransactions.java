@@ -152,7 +152,8 @@ public final class ApplicationTransactions {
         return new ApplicationSetup(
                 settings.edition().release().number(),
                 outbox().map(JdbcOutbox::databaseKind).orElse(OutboxDatabase.NONE),
-                settings.dev());
+                settings.dev(),
+                outbox().map(box -> box.watch().report()));
     }
 
     /** Starts the relay, and logs the start line. */

@@ -1,8 +1,13 @@
 package io.mpreg.api.cdi.transaction;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.outbox.DatabaseCall;
+import io.mpreg.api.cdi.outbox.DatabaseCall.HandBack;
+import io.mpreg.api.cdi.outbox.DatabaseCall.Work;
 import io.mpreg.api.cdi.outbox.InboxKey;
+import io.mpreg.api.cdi.outbox.InboxRows;
 import io.mpreg.api.cdi.outbox.JdbcOutbox;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.jta.MpregTransactions;
@@ -10,6 +15,7 @@ import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.DistantConsumer;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.wire.text.LogText;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
@@ -23,7 +29,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -154,7 +162,16 @@ public final class ConsumerTransaction {
                     limit,
                     pool.size());
         }
-        return InboxShare.of(pool.identity()).await(of, pool.size(), stopping);
+        return InboxShare.of(pool.identity())
+                .await(of, pool.size(), () -> stopping.getAsBoolean() || obstacle().isPresent());
+    }
+
+    /** Returns the reason why its calls are refused now; empty while the database answers. */
+    public Optional<String> obstacle() {
+        return transactions
+                .outbox()
+                .flatMap(box -> box.watch().obstacle())
+                .filter(any -> applies());
     }
 
     private Optional<ConnectionPool> pool() {
@@ -176,6 +193,7 @@ public final class ConsumerTransaction {
     /**
      * Calls the method in a new transaction, unless the inbox has the message.
      *
+     * @param handBack gives the message to other consumers, if the database falls silent
      * @return the settlement of the method's own rejection, for which the transaction was rolled
      *     back; empty if the work has committed, now or earlier
      * @throws MethodNotCalledException if the transaction or the inbox fails first
@@ -186,12 +204,14 @@ public final class ConsumerTransaction {
             Delivery<Object> delivery,
             String group,
             Duration timeout,
+            Consumer<String> handBack,
             DeliveryListener<Object> method)
             throws Exception {
         TransactedDelivery transacted = new TransactedDelivery(delivery);
         try {
             transact(
                     InboxKey.of(delivery, group),
+                    work(delivery, handBack),
                     timeout,
                     () -> {
                         method.onDelivery(transacted);
@@ -212,24 +232,40 @@ public final class ConsumerTransaction {
         return transacted.reject();
     }
 
+    private Work work(Delivery<?> delivery, Consumer<String> handBack) {
+        boolean returns = !(delivery instanceof DistantConsumer.Delivered one) || one.isKept();
+        return new Work(
+                name,
+                "a message of queue '" + delivery.queue() + "'",
+                delivery.messageId(),
+                returns ? HandBack.ANY_TIME : HandBack.NEVER,
+                handBack);
+    }
+
     /**
      * Runs the call for a batch in a new transaction. It fails like the call for a delivery.
      *
      * @return false if it has rolled back, because the inbox has one of the messages or the method
      *     has rejected one
      */
-    public boolean run(TransactedBatch batch, String group, Duration timeout, Callable<?> body)
+    public boolean run(
+            TransactedBatch batch,
+            String group,
+            Duration timeout,
+            Consumer<String> handBack,
+            Callable<?> body)
             throws Exception {
         List<InboxKey> keys =
                 batch.deliveries().stream().map(one -> InboxKey.of(one, group)).toList();
         return transact(
+                        work(batch.deliveries().get(0), handBack),
                         timeout,
-                        () -> transactions.outbox().map(box -> box.claimAll(keys)).orElse(true),
+                        (inbox, call) -> inbox.claimAll(call, keys),
                         () -> {
                             body.call();
                             return batch.finish();
                         },
-                        () -> hasClaim(keys.get(0)))
+                        keys.get(0))
                 && batch.finish();
     }
 
@@ -239,12 +275,20 @@ public final class ConsumerTransaction {
      *
      * @param receiver a name that stays the same in all instances and versions of the application,
      *     and that no queue of a consumer has
+     * @param source the message's origin in alerts, such as {@code function 'bill'}
      * @return false if the work has committed earlier
      */
-    public boolean run(String receiver, Ulid message, Duration timeout, Callable<?> body)
+    public boolean run(
+            String receiver,
+            String source,
+            Ulid message,
+            Duration timeout,
+            Consumer<String> handBack,
+            Callable<?> body)
             throws Exception {
         return transact(
                 new InboxKey(receiver, transactions.application().identity(), message),
+                new Work(name, "a message of " + source, message, HandBack.ANY_TIME, handBack),
                 timeout,
                 () -> {
                     body.call();
@@ -280,9 +324,54 @@ public final class ConsumerTransaction {
         return new StepTransaction(this, transactions, member);
     }
 
-    private boolean transact(InboxKey key, Duration timeout, Callable<Boolean> work)
+    private boolean transact(InboxKey key, Work work, Duration timeout, Callable<Boolean> body)
             throws Exception {
-        return transact(timeout, () -> claim(key), work, () -> hasClaim(key));
+        return transact(work, timeout, (inbox, call) -> claim(inbox, call, key), body, key);
+    }
+
+    private boolean transact(
+            Work work,
+            Duration timeout,
+            BiPredicate<InboxRows, DatabaseCall> claims,
+            Callable<Boolean> body,
+            InboxKey first)
+            throws Exception {
+        JdbcOutbox outbox = transactions.outbox().orElse(null);
+        if (outbox == null) {
+            return transact(timeout, () -> true, body, () -> true);
+        }
+        return watched(
+                work,
+                call ->
+                        transact(
+                                timeout,
+                                () -> claims.test(outbox.inbox(), call) && call.enterMethod(),
+                                body,
+                                () -> hasClaim(outbox, first)));
+    }
+
+    /** The transactions of one call. */
+    @FunctionalInterface
+    interface Watched<T> {
+        T run(DatabaseCall call) throws Exception;
+    }
+
+    /** Runs transactions in the outbox's database, unless that is away. */
+    <T> T watched(Work work, Watched<T> body) throws Exception {
+        DatabaseCall call;
+        try {
+            call = transactions.outbox().orElseThrow().watch().open(work);
+        } catch (MpregException away) {
+            throw new MethodNotCalledException(away, member);
+        }
+        try (call) {
+            T result = body.run(call);
+            call.succeeded();
+            return result;
+        } catch (Exception e) {
+            call.failed(e);
+            throw e;
+        }
     }
 
     /**
@@ -323,9 +412,8 @@ public final class ConsumerTransaction {
         }
     }
 
-    private boolean claim(InboxKey key) {
-        Optional<JdbcOutbox> outbox = transactions.outbox();
-        if (outbox.isEmpty() || outbox.get().claim(key)) {
+    private boolean claim(InboxRows inbox, DatabaseCall call, InboxKey key) {
+        if (inbox.claim(call, key)) {
             return true;
         }
         LOG.log(
@@ -337,12 +425,8 @@ public final class ConsumerTransaction {
     }
 
     /* PostgreSQL never goes on in a new transaction, so the state of its driver saves the query. */
-    private boolean hasClaim(InboxKey key) {
+    private boolean hasClaim(JdbcOutbox outbox, InboxKey key) {
         Jta jta = Objects.requireNonNull(transactions.findJta());
-        return transactions
-                .outbox()
-                .filter(outbox -> !(outbox.isPostgresql() && jta.seesPostgresql()))
-                .map(outbox -> outbox.hasClaim(key))
-                .orElse(true);
+        return (outbox.isPostgresql() && jta.seesPostgresql()) || outbox.inbox().hasClaim(key);
     }
 }

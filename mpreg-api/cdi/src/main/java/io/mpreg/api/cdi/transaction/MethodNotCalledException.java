@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.transaction;
 
+import io.mpreg.api.cdi.outbox.DatabaseCall;
 import io.mpreg.api.spi.BeforeBody;
 import io.mpreg.api.spi.RootCause;
 import java.lang.reflect.Method;
@@ -11,6 +12,7 @@ public final class MethodNotCalledException extends Exception {
 
     MethodNotCalledException(Exception cause, Method method) {
         super(RootCause.describe(cause), cause, true, false);
-        BeforeBody.GUARD.note(this, method);
+        // A locked row holds up only its own message.
+        (DatabaseCall.isLockedOut(cause) ? BeforeBody.LOCK : BeforeBody.GUARD).note(this, method);
     }
 }

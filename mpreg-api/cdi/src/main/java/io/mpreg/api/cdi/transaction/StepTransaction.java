@@ -1,6 +1,10 @@
 package io.mpreg.api.cdi.transaction;
 
 import io.mpreg.api.Payload;
+import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.outbox.DatabaseCall;
+import io.mpreg.api.cdi.outbox.DatabaseCall.HandBack;
+import io.mpreg.api.cdi.outbox.DatabaseCall.Work;
 import io.mpreg.api.cdi.outbox.StepKey;
 import io.mpreg.api.cdi.outbox.StepOutcome;
 import io.mpreg.api.cdi.outbox.StepRows;
@@ -16,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -64,32 +69,69 @@ public final class StepTransaction {
     /**
      * Calls the method in a new transaction, unless its step has an outcome.
      *
+     * @param handBack refuses the try, if the database falls silent before the method begins
      * @param body calls the method, and returns the encoding of its value, which follows JPA's
      *     flush
      * @throws MethodNotCalledException if the database fails first
      * @throws Exception if this try fails, and the step still has no outcome
      */
     public StepOutcome run(
-            StepKey key, StepTry terms, Duration timeout, Callable<Supplier<Payload>> body)
+            StepKey key,
+            StepTry terms,
+            Duration timeout,
+            Consumer<String> handBack,
+            Callable<Supplier<Payload>> body)
             throws Exception {
-        if (transactions.outbox().isEmpty()) {
-            return commit(timeout, () -> outcome -> true, body);
-        }
-        Optional<StepOutcome> earlier = inquire(key, false);
+        return transactions.outbox().isEmpty()
+                ? commit(timeout, () -> outcome -> true, body)
+                : around.watched(work(key, handBack), call -> run(call, key, terms, timeout, body));
+    }
+
+    private Work work(StepKey key, Consumer<String> handBack) {
+        return new Work(
+                DefinitionErrors.name(member),
+                "a step of workflow '" + key.workflow() + "'",
+                key.id(),
+                HandBack.BEFORE_METHOD,
+                handBack);
+    }
+
+    private StepOutcome run(
+            DatabaseCall call,
+            StepKey key,
+            StepTry terms,
+            Duration timeout,
+            Callable<Supplier<Payload>> body)
+            throws Exception {
+        Optional<StepOutcome> earlier = inquire(call, key, false);
         if (earlier.isPresent()) {
             return earlier.get();
         }
+        if (call.expectsLock()) {
+            // A try takes its key last, so it would run the method only to wait then.
+            around.transact(
+                    BRIEF,
+                    () -> rows().insert(call, key, StepOutcome.VOID),
+                    () -> false,
+                    () -> true);
+        }
         try {
-            return commit(timeout, () -> rows().begin(key), body);
+            return commit(timeout, () -> begin(call, key), body);
         } catch (MethodNotCalledException e) {
             throw e;
         } catch (Exception e) {
             FunctionFailure failure = ThrownFailures.of(e);
             // A refusal that cannot be stored is none, because another try may have committed.
             return terms.endsWith(failure)
-                    ? settle(key, StepOutcome.of(failure))
+                    ? settle(call, key, StepOutcome.of(failure))
                     : findAfter(e, key);
         }
+    }
+
+    private Predicate<StepOutcome> begin(DatabaseCall call, StepKey key) {
+        Predicate<StepOutcome> store = rows().begin(call, key);
+        call.enterMethod();
+        return store;
     }
 
     private StepOutcome commit(
@@ -137,19 +179,27 @@ public final class StepTransaction {
      *
      * @param voids whether a step without a row gets a void one, against which all its tries lose
      */
-    public Optional<StepOutcome> inquire(StepKey key, boolean voids)
+    public Optional<StepOutcome> inquire(StepKey key, boolean voids, Consumer<String> handBack)
+            throws Exception {
+        return around.watched(work(key, handBack), call -> inquire(call, key, voids));
+    }
+
+    private Optional<StepOutcome> inquire(DatabaseCall call, StepKey key, boolean voids)
             throws MethodNotCalledException {
         try {
             Optional<StepOutcome> found = find(key);
-            return found.isEmpty() && voids ? Optional.of(settle(key, StepOutcome.VOID)) : found;
+            return found.isEmpty() && voids
+                    ? Optional.of(settle(call, key, StepOutcome.VOID))
+                    : found;
         } catch (Exception e) {
             throw new MethodNotCalledException(e, member);
         }
     }
 
     /** Stores an outcome that has no effects, and returns it or the one that came first. */
-    private StepOutcome settle(StepKey key, StepOutcome outcome) throws Exception {
-        jta().transact(BRIEF, () -> rows().insert(key, outcome), () -> true);
+    private StepOutcome settle(DatabaseCall call, StepKey key, StepOutcome outcome)
+            throws Exception {
+        jta().transact(BRIEF, () -> rows().insert(call, key, outcome), () -> true);
         return find(key).orElseThrow();
     }
 

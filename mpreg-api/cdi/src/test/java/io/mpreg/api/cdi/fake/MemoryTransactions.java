@@ -50,6 +50,12 @@ public final class MemoryTransactions implements RelayClient {
                 delivered.poll(30, TimeUnit.SECONDS), "nothing was delivered");
     }
 
+    @Override
+    public boolean checkRow(DeferredOperation operation) {
+        check(operation);
+        return true;
+    }
+
     void check(DeferredOperation operation) {
         request("check", " " + operation.target());
     }

@@ -231,7 +231,7 @@ class ConsumerDispatchTest {
         return InboxShare.Place.NONE;
     }
 
-    void process(Delivery<Object> delivery, Runnable ended) {
+    void process(Delivery<Object> delivery, Runnable handedBack, Runnable ended) {
         int message = (Integer) delivery.body();
         passUntil(now + work.applyAsLong(message));
         if (outage.test(message)) {
@@ -242,6 +242,10 @@ class ConsumerDispatchTest {
             var unused = delivery.ack();
         }
         ended.run();
+    }
+
+    Standby standby() {
+        return new Standby(Optional::empty, receiver, node);
     }
 
     CallsInFlight running() {

@@ -193,15 +193,14 @@ class DatabaseServersTest {
             database.local(
                     connection -> {
                         for (int i = 0; i < 100; i++) {
-                            inbox.insert(
-                                    connection, database.dialect(), "q", "", operations.nextId());
+                            claim(connection, new InboxKey("q", "", operations.nextId()));
                         }
                         return true;
                     });
             now.addAndGet(3_600_000);
             try (Connection consumer = server.connect()) {
                 consumer.setAutoCommit(false);
-                inbox.insert(consumer, database.dialect(), "running", "", operations.nextId());
+                claim(consumer, new InboxKey("running", "", operations.nextId()));
                 purge();
                 consumer.commit();
             }

@@ -13,6 +13,7 @@ import io.mpreg.api.cdi.fake.FakeServer;
 import io.mpreg.api.cdi.fake.MemoryTransactions;
 import io.mpreg.api.cdi.fake.Partial;
 import io.mpreg.api.cdi.node.ApplicationHost;
+import io.mpreg.api.cdi.outbox.DatabaseCall.HandBack;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.QueueMessage;
@@ -21,6 +22,8 @@ import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.wire.transaction.RowDelivery;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -169,8 +172,20 @@ abstract class OutboxFixture {
     }
 
     boolean claim(String queue, String group, Ulid id) {
-        return database.joined(
-                connection -> inbox.insert(connection, database.dialect(), queue, group, id));
+        return database.joined(connection -> claim(connection, new InboxKey(queue, group, id)));
+    }
+
+    boolean claim(Connection connection, InboxKey key) throws SQLException {
+        return inbox.insert(new RowWriter(connection, Dialect.of(connection)), key);
+    }
+
+    /** Begins the call of a method that nothing watches. */
+    DatabaseCall call() {
+        return new DatabaseCall(
+                new DatabaseCall.Work("Shop.bill", "an order", 1, HandBack.NEVER, cause -> {}),
+                now.get(),
+                new LockWaits(database, now::get),
+                closed -> {});
     }
 
     boolean purge() {

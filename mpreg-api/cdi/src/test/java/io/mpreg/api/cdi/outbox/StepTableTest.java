@@ -61,9 +61,9 @@ class StepTableTest extends OutboxFixture {
 
     @Test
     void theFirstOutcomeStays() {
-        assertThat(rows.begin(KEY).test(VALUE)).isTrue();
+        assertThat(rows.begin(call(), KEY).test(VALUE)).isTrue();
 
-        assertThat(rows.insert(KEY, StepOutcome.VOID)).isFalse();
+        assertThat(rows.insert(call(), KEY, StepOutcome.VOID)).isFalse();
         assertThat(rows.find(KEY)).contains(VALUE);
     }
 
@@ -72,13 +72,13 @@ class StepTableTest extends OutboxFixture {
         assertThat(rows.find(KEY)).isEmpty();
         StepKey own = KEY.provisional();
         try (Connection frozen = server.connect()) {
-            Dialect dialect = Dialect.of(frozen);
+            RowWriter writer = new RowWriter(frozen, Dialect.of(frozen));
             frozen.setAutoCommit(false);
-            steps.insert(frozen, dialect, own, StepOutcome.VOID);
+            steps.insert(writer, own, StepOutcome.VOID);
 
             assertThat(rows.find(KEY)).isEmpty();
-            assertThat(rows.insert(KEY, StepOutcome.VOID)).isTrue();
-            assertThat(steps.rekey(frozen, dialect, own, KEY, VALUE)).isFalse();
+            assertThat(rows.insert(call(), KEY, StepOutcome.VOID)).isTrue();
+            assertThat(steps.rekey(writer, own, KEY, VALUE)).isFalse();
             frozen.rollback();
         }
         assertThat(rows.find(KEY)).contains(StepOutcome.VOID);
@@ -86,7 +86,7 @@ class StepTableTest extends OutboxFixture {
 
     @Test
     void aTryWhoseWorkTheDatabaseHasDroppedStoresNothing() throws Exception {
-        Predicate<StepOutcome> store = rows.begin(KEY);
+        Predicate<StepOutcome> store = rows.begin(call(), KEY);
         server.sql("DELETE FROM MPREG_STEP");
 
         assertThat(store.test(VALUE)).isFalse();
@@ -95,12 +95,14 @@ class StepTableTest extends OutboxFixture {
     @Test
     void rowsOutlastTheirWorkflowAndAnySilence() throws Exception {
         away = true;
-        rows.insert(KEY, VALUE);
+        rows.insert(call(), KEY, VALUE);
         database.local(
                 connection -> {
                     for (int i = 0; i < StepTable.BATCH_ROWS; i++) {
                         steps.insert(
-                                connection, database.dialect(), key("ended"), StepOutcome.VOID);
+                                new RowWriter(connection, database.dialect()),
+                                key("ended"),
+                                StepOutcome.VOID);
                     }
                     return true;
                 });
@@ -115,7 +117,9 @@ class StepTableTest extends OutboxFixture {
 
     @Test
     void theRowsOfAnotherClustersWorkflowStay() throws Exception {
-        assertThat(rows.begin(new StepKey("", "cluster:eu//claim", true).provisional()).test(VALUE))
+        assertThat(
+                        rows.begin(call(), new StepKey("", "cluster:eu//claim", true).provisional())
+                                .test(VALUE))
                 .isTrue();
         assertThat(rowsAfterDays(30)).isOne();
         assertThat(rowsAfterDays(30)).isOne();

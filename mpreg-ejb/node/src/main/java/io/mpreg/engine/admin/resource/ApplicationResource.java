@@ -15,6 +15,7 @@ import io.mpreg.engine.monitor.ApplicationReports.Current;
 import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.monitor.ApplicationSetup;
+import io.mpreg.wire.monitor.DatabaseReport;
 import io.mpreg.wire.monitor.MonitorForms;
 import io.mpreg.wire.monitor.OutboxState;
 import java.util.List;
@@ -25,6 +26,8 @@ import java.util.stream.Stream;
 final class ApplicationResource {
     /** The name on which a retry needs the action {@code transport}. */
     private static final String RETRY = "outbox.retry";
+
+    private static final Form<DatabaseReport> DATABASE = Form.of(DatabaseReport.class);
 
     private final Step<List<Current>> outboxes;
     private final Step<Integer> retries;
@@ -105,7 +108,8 @@ final class ApplicationResource {
                                     .with("instance", one.instance())
                                     .with("edition", setup.edition())
                                     .with("outbox", setup.outbox())
-                                    .with("dev", setup.dev());
+                                    .with("dev", setup.dev())
+                                    .with("database", setup.database().map(DATABASE::json));
                         });
     }
 

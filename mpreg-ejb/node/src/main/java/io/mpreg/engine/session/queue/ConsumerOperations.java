@@ -7,6 +7,7 @@ import static io.mpreg.engine.session.core.Threading.WORKER;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.spi.DistantConsumer;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
@@ -146,10 +147,14 @@ public final class ConsumerOperations {
      */
     public void readAhead(Fields fields, PendingReply answer) {
         int deliveries = fields.integer("readAhead");
-        if (deliveries < 0 || deliveries > ConsumerSpec.MAX_PREFETCH) {
+        if (deliveries < DistantConsumer.PAUSE || deliveries > ConsumerSpec.MAX_PREFETCH) {
             throw fields.invalid(
                     "readAhead",
-                    "it is " + deliveries + ", should be 0 to " + ConsumerSpec.MAX_PREFETCH);
+                    "it is "
+                            + deliveries
+                            + ", should be 0 to "
+                            + ConsumerSpec.MAX_PREFETCH
+                            + ", or -1 for a pause");
         }
         if (fields.has("n") || !fields.has("consumer")) {
             throw fields.invalid("readAhead", "it is for a consumer, and takes the place of n");

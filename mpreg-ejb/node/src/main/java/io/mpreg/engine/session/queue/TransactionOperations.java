@@ -27,6 +27,7 @@ import io.mpreg.wire.Mistakes;
 import io.mpreg.wire.transaction.BranchForms;
 import io.mpreg.wire.transaction.TransactionForms;
 import io.mpreg.wire.transaction.TransactionForms.Check;
+import io.mpreg.wire.transaction.TransactionForms.Checked;
 import io.mpreg.wire.transaction.TransactionForms.Contents;
 import io.mpreg.wire.transaction.TransactionForms.Lookup;
 import io.mpreg.wire.transaction.TransactionForms.Preparation;
@@ -48,7 +49,7 @@ public final class TransactionOperations {
 
     /* Each deferred operation needs its own action, and another owner's transaction TRANSPORT. */
     public static void operations(OperationRows<LocalTransactions> rows) {
-        rows.addVoid(CHECK, SEND, READER, TransactionOperations::check)
+        rows.add(CHECK, SEND, READER, TransactionOperations::check)
                 .onLane(q -> q.operations().get(0).id());
         rows.addVoid(PREPARE, SEND, READER, (on, q) -> on.prepare(q.transaction(), q.operations()))
                 .onLane(Preparation::transaction);
@@ -77,9 +78,13 @@ public final class TransactionOperations {
         branches(rows);
     }
 
-    private static void check(LocalTransactions on, Check request) {
+    private static Checked check(LocalTransactions on, Check request) {
         Edition edition = request.strict() ? Mistakes.STRICT : Edition.DEFAULT;
-        request.operations().forEach(one -> on.check(one, edition));
+        boolean partial = false;
+        for (DeferredOperation one : request.operations()) {
+            partial |= !on.check(one, edition, request.atOnce());
+        }
+        return new Checked(partial);
     }
 
     private static void branches(OperationRows<LocalTransactions> rows) {

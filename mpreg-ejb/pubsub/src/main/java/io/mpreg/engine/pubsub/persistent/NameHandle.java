@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.persistent;
 
+import io.mpreg.api.spi.Abandonable;
 import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
@@ -7,7 +8,7 @@ import io.mpreg.engine.route.UnifiedMessage;
 import java.util.concurrent.CompletionStage;
 
 /** The handle of a subscription under a persistent name. */
-final class NameHandle implements LocalSubscription {
+final class NameHandle implements LocalSubscription, Abandonable {
 
     final NameFeed feed;
     final ListenerAdapter listener;
@@ -57,6 +58,14 @@ final class NameHandle implements LocalSubscription {
     @Override
     public CompletionStage<Void> ended() {
         return listener.ended();
+    }
+
+    @Override
+    public void abandon() {
+        if (!isOver()) {
+            feed.release();
+        }
+        listener.end(null);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.DistantConsumer;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.queue.spi.MessageContent;
@@ -29,7 +30,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A delivery as a listener on this node sees it. */
-public final class LocalDelivery extends DeliveryState implements NodeDelivery {
+public final class LocalDelivery extends DeliveryState
+        implements NodeDelivery, DistantConsumer.Delivered {
 
     /** Smaller payloads are not worth unloading and reading again. */
     private static final int LONG = 16 << 10;
@@ -83,6 +85,16 @@ public final class LocalDelivery extends DeliveryState implements NodeDelivery {
     /** Returns the approximate heap size of a message that is not stored. */
     static int heapBytes(MessageContent content) {
         return OVERHEAD + content.payload().size();
+    }
+
+    @Override
+    public boolean isKept() {
+        return hasCopy();
+    }
+
+    @Override
+    public boolean isTakenBack() {
+        return false;
     }
 
     @Override

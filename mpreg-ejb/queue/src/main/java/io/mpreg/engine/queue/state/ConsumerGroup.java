@@ -87,18 +87,20 @@ public final class ConsumerGroup {
 
     /**
      * Chooses a standby that has yet to try one of these messages, if the single active consumer
-     * can decode none of them. Returns whether it has chosen one.
+     * can decode none of them or is paused. Returns whether it has chosen one.
      */
     boolean chooseSuccessor(Set<Long> unreadable) {
-        if (successor != null
-                || consumers.size() < 2
-                || !consumers.get(0).unreadable.containsAll(unreadable)) {
+        if (successor != null || consumers.size() < 2) {
             return false;
         }
         ConsumerState active = consumers.get(0);
+        if (!active.paused && !active.unreadable.containsAll(unreadable)) {
+            return false;
+        }
         String selector = active.options.selector().text();
         for (ConsumerState other : consumers) {
-            if (!other.unreadable.containsAll(unreadable)
+            if (!other.paused
+                    && (active.paused || !other.unreadable.containsAll(unreadable))
                     && other.options.selector().text().equals(selector)) {
                 successor = other;
                 idle.remove(active);

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.spi.DistantConsumer;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.StoredQueue;
@@ -454,7 +455,7 @@ public final class ConsumerGroups {
 
     /**
      * Lets a standby take over that has yet to try one of these messages, which the single active
-     * consumer cannot decode.
+     * consumer cannot decode, or any standby if that one is paused.
      */
     void findSuccessor(ConsumerGroup group, Set<Long> unreadable) {
         if (singleActive && group.chooseSuccessor(unreadable)) {
@@ -531,9 +532,18 @@ public final class ConsumerGroups {
         credited(consumer);
     }
 
-    /** Sets the deliveries that a consumer may have beyond its prefetch and its credit. */
+    /**
+     * Sets the deliveries that a consumer may have beyond its prefetch and its credit, or pauses
+     * it.
+     */
     public void setReadAhead(ConsumerState consumer, int deliveries) {
-        if (consumer.setReadAhead(deliveries) > 0) {
+        boolean wasPaused = consumer.paused;
+        consumer.paused = deliveries == DistantConsumer.PAUSE;
+        int growth = consumer.setReadAhead(Math.max(0, deliveries));
+        if (consumer.paused != wasPaused) {
+            reviewSuccessor(consumer.group);
+        }
+        if (growth > 0 || (wasPaused && !consumer.paused)) {
             credited(consumer);
         } else {
             // The consumer's credit may have shrunk. It may have been woken for messages that it

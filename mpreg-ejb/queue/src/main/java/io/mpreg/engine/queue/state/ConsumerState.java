@@ -113,6 +113,9 @@ public abstract class ConsumerState {
     /** True while a consumer with a lower rank may still return. */
     boolean provisional;
 
+    /** True while the consumer has asked for nothing, because it cannot work. */
+    boolean paused;
+
     private int limit;
     private int readAhead;
     private long acknowledged;
@@ -207,7 +210,7 @@ public abstract class ConsumerState {
         if (grant != null) {
             return grant.left();
         }
-        return bytesLeft > 0 ? Math.max(0, limit - unsettled) : 0;
+        return bytesLeft > 0 && !paused ? Math.max(0, limit - unsettled) : 0;
     }
 
     final boolean isDraining() {

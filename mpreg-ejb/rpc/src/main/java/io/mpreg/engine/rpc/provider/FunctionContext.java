@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A local function's view of an attempt. */
@@ -38,12 +39,15 @@ final class FunctionContext implements RpcContext, RelayedCall {
     private final Attempt attempt;
     private final Invocation invocation;
     private final long queuedAt;
+    private final Consumer<AttemptEnd> finish;
 
     // Guarded by this.
     private boolean relayed;
     private Optional<CommandOutcome.Usage> usage = Optional.empty();
 
-    FunctionContext(LocalProvider provider, Attempt attempt, long queuedAt) {
+    FunctionContext(
+            LocalProvider provider, Attempt attempt, long queuedAt, Consumer<AttemptEnd> finish) {
+        this.finish = finish;
         this.queuedAt = queuedAt;
         this.provider = provider;
         this.attempt = attempt;
@@ -174,6 +178,11 @@ final class FunctionContext implements RpcContext, RelayedCall {
         if (invocation.queued() || (invocation.step() && provider.handler instanceof StepHandler)) {
             attempt.waited(provider.clock.nanos() - queuedAt);
         }
+    }
+
+    @Override
+    public void refuse(String reason) {
+        finish.accept(new AttemptEnd.Refused(reason));
     }
 
     @Override

@@ -49,6 +49,7 @@ final class FunctionRun implements AwaitedCallback {
     private final Attempt attempt;
     private final Consumer<AttemptEnd> ended;
     private final AtomicBoolean slotReleased = new AtomicBoolean();
+    private final AtomicBoolean finished = new AtomicBoolean();
     private Spans.@Nullable OpenSpan span;
     private boolean begun;
 
@@ -186,7 +187,7 @@ final class FunctionRun implements AwaitedCallback {
         }
         countInvocation();
         Object result;
-        FunctionContext context = new FunctionContext(provider, attempt, queuedAt);
+        FunctionContext context = new FunctionContext(provider, attempt, queuedAt, this::finish);
         Headers headers = context.headers();
         span =
                 provider.monitor.span(
@@ -249,6 +250,9 @@ final class FunctionRun implements AwaitedCallback {
     }
 
     private void finish(AttemptEnd end) {
+        if (finished.getAndSet(true)) {
+            return;
+        }
         if (span != null) {
             span.end(
                     end.outcome()

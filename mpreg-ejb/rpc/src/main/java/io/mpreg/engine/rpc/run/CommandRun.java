@@ -95,8 +95,11 @@ final class CommandRun implements Attempt.Listener {
     private int earlierAttempts;
     private Optional<StepTry> terms = Optional.empty();
 
-    /** The providers that could not read the arguments. They do not use up the attempts. */
-    private int unreadable;
+    /**
+     * The providers that do not use up the attempts: those that could not read the arguments, and
+     * those that have refused stored work, or else several idle ones would starve a busy one.
+     */
+    private int passedOver;
 
     private int sampleWeight;
     private long startedAt;
@@ -176,7 +179,7 @@ final class CommandRun implements Attempt.Listener {
 
     private void tryNextProvider(Invocation invocation, @Nullable CommandEnd lastFailure) {
         Optional<Provider> next =
-                attempts() - unreadable < services.settings().maxAttempts()
+                attempts() - passedOver < services.settings().maxAttempts()
                         ? services.selector()
                                 .choose(
                                         plan.requirements(),
@@ -291,8 +294,10 @@ final class CommandRun implements Attempt.Listener {
             // The next provider may offer another version, which has another cache key.
             releaseReservation();
             if (end instanceof AttemptEnd.Raised) {
-                unreadable++;
+                passedOver++;
             } else {
+                boolean stored = owner.isSubmitted() || owner.isQueued();
+                passedOver += stored && end instanceof AttemptEnd.Refused ? 1 : 0;
                 trouble = end.outcome();
             }
             if (hasWaited) {

@@ -149,7 +149,7 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
         link.tell(ConsumerChannel.CREDIT, number, out -> out.number(deliveries));
     }
 
-    /* The read-ahead is a negative CREDIT entry. */
+    /* The read-ahead is a negative CREDIT entry, and a pause is one of 0. */
     @Override
     public CompletionStage<Boolean> readAhead(int deliveries) {
         return link.ask(

@@ -129,7 +129,7 @@ final class ServedMember {
         }
         if (entry == ConsumerChannel.CREDIT) {
             int credit = (int) in.number();
-            if (credit < 0) {
+            if (credit <= 0) {
                 return served.consumer().readAhead(~credit);
             }
             served.consumer().request(credit);

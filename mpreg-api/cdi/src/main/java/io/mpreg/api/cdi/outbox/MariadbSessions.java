@@ -1,0 +1,87 @@
+package io.mpreg.api.cdi.outbox;
+
+import io.mpreg.wire.monitor.DatabaseReport.Settings;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/** The sessions of MariaDB. Only a user with the privilege PROCESS sees the locks of rows. */
+final class MariadbSessions extends Sessions {
+
+    private static final int MISSING_PRIVILEGE = 1227;
+
+    private static final String BLOCKER =
+            """
+            SELECT b.trx_mysql_thread_id, COALESCE(p.HOST, ''),
+              CASE WHEN p.COMMAND = 'Sleep' THEN p.TIME ELSE -1 END
+            FROM information_schema.INNODB_LOCK_WAITS w
+            JOIN information_schema.INNODB_TRX r ON r.trx_id = w.requesting_trx_id
+            JOIN information_schema.INNODB_TRX b ON b.trx_id = w.blocking_trx_id
+            LEFT JOIN information_schema.PROCESSLIST p ON p.ID = b.trx_mysql_thread_id
+            WHERE r.trx_mysql_thread_id = ? ORDER BY b.trx_started""";
+
+    private static final String TABLE_LOCK =
+            "SELECT STATE FROM information_schema.PROCESSLIST WHERE ID = ? AND STATE LIKE 'Waiting for%lock'";
+
+    @Override
+    Optional<String> id() {
+        return Optional.of("CONNECTION_ID()");
+    }
+
+    @Override
+    boolean canRefuseLocks() {
+        return true;
+    }
+
+    @Override
+    boolean withoutWait(Connection connection, String sql, Change change) throws SQLException {
+        return change.run(
+                "SET STATEMENT innodb_lock_wait_timeout = 0, lock_wait_timeout = 0 FOR " + sql);
+    }
+
+    @Override
+    Optional<Blocker> nextBlocker(Connection connection, long session) throws SQLException {
+        try {
+            Optional<Blocker> ofRow = first(connection, BLOCKER, MariadbSessions::blocker, session);
+            if (ofRow.isPresent()) {
+                return ofRow;
+            }
+        } catch (SQLException e) {
+            if (e.getErrorCode() != MISSING_PRIVILEGE) {
+                throw e;
+            }
+        }
+        return first(
+                connection,
+                TABLE_LOCK,
+                row -> new Blocker(0, "its session is in the state '" + row.getString(1) + "'"),
+                session);
+    }
+
+    private static Blocker blocker(ResultSet row) throws SQLException {
+        long id = row.getLong(1);
+        return id == 0
+                ? new Blocker(0, "a prepared transaction holds it; see XA RECOVER")
+                : Blocker.of(id, row.getString(2), row.getLong(3), "KILL " + id);
+    }
+
+    @Override
+    Blocker unnamed() {
+        return new Blocker(
+                0, "the database names its holder only to a user with the privilege PROCESS");
+    }
+
+    @Override
+    Optional<Settings> settings(Connection connection, int port) throws SQLException {
+        return first(
+                connection,
+                "SELECT @@port, @@tcp_keepalive_time, @@tcp_keepalive_interval * @@tcp_keepalive_probes",
+                row ->
+                        new Settings(
+                                row.getLong(2) == 0 || row.getLong(3) == 0
+                                        ? 0
+                                        : row.getLong(2) + row.getLong(3),
+                                port != 0 && row.getInt(1) != port));
+    }
+}
