@@ -146,6 +146,15 @@
   </servlet-mapping>
 
   <servlet>
+    <servlet-name>serving</servlet-name>
+    <servlet-class>io.mpreg.web.endpoint.ServingServlet</servlet-class>
+  </servlet>
+  <servlet-mapping>
+    <servlet-name>serving</servlet-name>
+    <url-pattern>/serving</url-pattern>
+  </servlet-mapping>
+
+  <servlet>
     <servlet-name>error</servlet-name>
     <servlet-class>io.mpreg.web.ErrorServlet</servlet-class>
   </servlet>

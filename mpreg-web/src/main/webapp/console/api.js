@@ -66,6 +66,7 @@ export const refresh = () => dispatchEvent(new Event("refresh"));
 export function useResource(address, everyMs = POLL_MS) {
   const [state, setState] = useState({});
   useEffect(() => {
+    if (!address) return;
     let latest = 0;
     let next;
     let ageing;

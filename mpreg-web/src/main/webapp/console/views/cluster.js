@@ -44,8 +44,10 @@ const federation = (links) =>
 
 export function Cluster({ me }) {
   const federated = useResource("links", 30_000).data?.enabled;
+  const diagnosis = useResource(me.may.includes("monitor.alerts") && "diagnosis").data;
+  const registry = useResource(me.may.includes("cluster.registry") && "cluster/registry").data;
   return html`<h1>Cluster ${me.cluster}</h1>
-    <${Resource} from="nodes?limit=24">${clusterMap}<//>
+    <${Resource} from="nodes?limit=24">${(nodes) => clusterMap(nodes, diagnosis, registry)}<//>
     <${Nodes} me=${me} />
     ${me.may.includes("cluster.replicas") && html`<${Groups} me=${me} />`}
     ${me.may.includes("cluster.registry") && html`<${Registry} />`}

@@ -1,7 +1,10 @@
-// The members of the cluster and the clusters of the federation, each on a ring.
-import { count, duration, number, words } from "../format.js";
+// The members of the cluster with their databases, and the clusters of the federation, each on a ring.
+import { count, duration, list, number, words } from "../format.js";
 import { html } from "../preact.js";
-import { Graph } from "../ui/figures.js";
+import { BOX, Graph } from "../ui/figures.js";
+import { SEAT } from "./replicas.js";
+
+const DATABASES_BELOW = 150;
 
 /** A node without traffic has no score, which is no problem. */
 export function nodeStatus({ state, status }) {
@@ -17,14 +20,51 @@ function ring(boxes) {
   });
 }
 
-export function clusterMap({ items }) {
+/** Returns the databases of the applications and the witness, each with the nodes that reach it or not. */
+function databasesOf({ databases = [] }, { voters = [], takeover = [] }) {
+  const groups = new Map();
+  for (const one of databases) {
+    // Servers may know one database by different addresses.
+    const addresses = databases.filter(({ application }) => application === one.application).map(({ address }) => address);
+    const key = addresses.filter(Boolean).sort()[0] ?? one.application;
+    groups.set(key, [...(groups.get(key) ?? []), one]);
+  }
+  const all = [...groups].map(([address, seen]) => ({
+    name: seen.find(({ product }) => product)?.product ?? "Database",
+    lines: [address, list([...new Set(seen.map(({ application }) => application))])],
+    links: seen.map(({ node, awayMs }) => ({ node, broken: awayMs > 0 })),
+  }));
+  const votes = takeover.filter(({ condition }) => condition).map(({ node, condition }) => ({ node, broken: condition === "DATABASE_AWAY" }));
+  return voters.includes(SEAT) ? [...all, { name: "Witness", lines: ["the third vote", "in a database"], links: votes }] : all;
+}
+
+function reach(links) {
+  if (links.every(({ broken }) => broken)) return "DOWN";
+  return links.some(({ broken }) => broken) ? "DEGRADED" : "UP";
+}
+
+export function clusterMap({ items }, diagnosis = {}, registry = {}) {
+  const alive = diagnosis.alive ?? [];
   const load = (node) =>
     node.connections === undefined ? "" : `${count(node.connections, "client")} · ${number(node.messagesPerSecond)}/s`;
-  const boxes = ring(items.map((node) => ({ name: node.node, status: nodeStatus(node), lines: [words(nodeStatus(node)), load(node)] })));
+  const lines = (node) => (alive.includes(node.node) ? ["cut off", "alive in the database"] : [words(nodeStatus(node)), load(node)]);
+  const boxes = ring(items.map((node) => ({ name: node.node, status: nodeStatus(node), lines: lines(node) })));
   const edges = boxes.flatMap((from, index) =>
     boxes.slice(index + 1).map((to) => ({ from, to, broken: from.status === "SILENT" || to.status === "SILENT" })),
   );
-  return html`<${Graph} label="Members of the cluster" boxes=${boxes} edges=${edges} />`;
+  const y = Math.max(...boxes.map((box) => box.y)) + DATABASES_BELOW;
+  const databases = databasesOf(diagnosis, registry).map((one, index, all) => ({
+    ...one,
+    status: reach(one.links),
+    x: Math.round((index - (all.length - 1) / 2) * (BOX.width + 40)),
+    y,
+  }));
+  const links = databases.flatMap((to) =>
+    to.links.flatMap(({ node, broken }) =>
+      boxes.filter(({ name }) => name === node).map((from) => ({ from, to, broken, label: broken ? "no answer" : "" })),
+    ),
+  );
+  return html`<${Graph} label="Members of the cluster" boxes=${[...boxes, ...databases]} edges=${[...edges, ...links]} />`;
 }
 
 export function federationMap({ cluster, items: links, edges }) {

@@ -97,7 +97,7 @@ export function nodeActions(me, { node, state: presence, draining, connections }
     gone &&
       me.may.includes("cluster.forget") &&
       action("Forget", {
-        question: `The queues that only ${node} stores start empty on other nodes, and its replicas are replaced.`,
+        question: `The queues that only ${node} stores start empty on other nodes, and its replicas are replaced. This is refused if a database shows that it is alive.`,
         typeName: node,
         run: async () => {
           const { emptied, replaced, incomplete } = await request("DELETE", path`nodes/${node}`);

@@ -10,10 +10,17 @@ public final class JdbcUrls {
             Pattern.compile(
                     "(?i)jdbc:(h2:(?!tcp:|ssl:)|derby:(?!//)|hsqldb:(?!hsql|http)|sqlite:)");
 
+    /** A name or an address, with a port of digits only: anything else could be a password. */
+    private static final String HOST = "(?:[\\w.-]++|\\[[\\w:.%]++])(?::\\d++)?";
+
     /** The hosts, ports and name, if nothing but options follows them. */
     private static final Pattern ADDRESS =
             Pattern.compile(
-                    "(?i)jdbc:(?:oracle:.*@(?://)?|[\\w:]*//(?:[^/?;@]*@)?)([\\w.,:\\[\\]%-]++(?:/[\\w.-]*+)?)(?:[?;:/].*)?");
+                    "(?i)jdbc:(?:oracle:.*@(?://)?|[\\w:]*//(?:[^/?;@]*@)?)("
+                            + HOST
+                            + "(?:,"
+                            + HOST
+                            + ")*+(?:/[\\w.-]*+)?)(?:[?;:/](?:[^@]*+|[^@]*=.*))?");
 
     private static final Pattern PORT = Pattern.compile("[^,/]*:(\\d{1,5})(/.*)?");
 

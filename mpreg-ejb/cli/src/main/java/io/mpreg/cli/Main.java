@@ -7,6 +7,7 @@ import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.terminal.CommandFailure;
+import io.mpreg.cli.terminal.DryRunEnd;
 import io.mpreg.cli.terminal.PositionText;
 import io.mpreg.cli.terminal.Terminal;
 import io.mpreg.wire.DurationText;
@@ -95,7 +96,9 @@ public final class Main {
                             .setErr(new PrintWriter(terminal.err(), true, UTF_8))
                             .setExecutionExceptionHandler(
                                     (failure, line, parsed) ->
-                                            terminal.report(connector.failure(failure)))
+                                            failure instanceof DryRunEnd
+                                                    ? 0
+                                                    : terminal.report(connector.failure(failure)))
                             .setParameterExceptionHandler(
                                     (failure, given) -> wrongUse(terminal, failure, given))
                             .setExecutionStrategy(parsed -> execute(terminal, parsed))

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** {@code mpreg check --production}. The scripted node has no TLS. */
 class ProductionCheckTest extends ScriptedNode {
     private static final String SECURED = "mpreg.transport.secured:Yes";
-    private static final String SAFE = "{'application':'shop','edition':'0.5','outbox':'SERVER'}";
+    private static final String SAFE =
+            "{'application':'shop','edition':'0.5','outbox':'SERVER','database':{'product':'PostgreSQL','settings':{'silentClientSeconds':25,'proxied':false}}}";
     private static final String NONE = items();
 
     private static String items(String... rows) {
@@ -146,6 +147,25 @@ class ProductionCheckTest extends ScriptedNode {
         replies.addAll(List.of("{'takeover':[]}", NONE, NONE));
 
         assertThat(checkWithoutTls().out().lines()).last(STRING).startsWith(line);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.5, :25, :0, 0, Note on keepalive: the database of shop keeps the locks",
+        "0.6, :25, :0, 1, tcp_keepalives_idle=10",
+        "0.6, :25, :7875, 1, for 7875 s",
+        "0.6, false, true, 0, behind a pooler",
+        "0.6, settings, other, 0, cannot read how long"
+    })
+    void onlyTheNewEditionFailsForKeepalivesThatAreKnownToBeMissing(
+            String edition, String good, String bad, int exit, String text) {
+        nodes(List.of("a"), "wss", SECURED);
+        applications(items(SAFE.replace("0.5", edition).replace(good, bad)), "{}");
+
+        Result result = checkWithoutTls();
+
+        assertThat(result.exit()).isEqualTo(exit);
+        assertThat(exit == 0 ? result.err() : result.out()).contains(text);
     }
 
     @Test

@@ -17,6 +17,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ public class AdminPort {
 
     private final List<Runnable> closings = new CopyOnWriteArrayList<>();
     private volatile @Nullable Administration administration;
+    private volatile @Nullable LocalNode node;
 
     /** Starts answering and exporting. */
     public void open(
@@ -64,10 +66,12 @@ public class AdminPort {
                     e);
         }
         administration = opened;
+        this.node = node;
     }
 
     /** Stops answering and exporting. */
     public void shut() {
+        node = null;
         administration = null;
         closings.forEach(Runnable::run);
         closings.clear();
@@ -83,6 +87,12 @@ public class AdminPort {
     public RestResponse scrape(User user, String address) {
         Administration open = administration;
         return open == null ? unavailable() : open.scrape(caller(user, address));
+    }
+
+    /** Returns the reason why the node cannot serve clients now, in words that anyone may read. */
+    public Optional<String> whyNotServing() {
+        LocalNode open = node;
+        return open == null ? Optional.of("it is starting or stopping") : open.whyNotServing();
     }
 
     private static Caller caller(User user, String address) {

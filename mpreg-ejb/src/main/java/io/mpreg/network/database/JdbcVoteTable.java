@@ -1,7 +1,7 @@
 package io.mpreg.network.database;
 
+import io.mpreg.engine.cluster.spi.VoteTable;
 import io.mpreg.engine.time.Platform;
-import io.mpreg.engine.witness.VoteTable;
 import io.mpreg.wire.JdbcUrls;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -62,9 +62,18 @@ public final class JdbcVoteTable implements VoteTable, AutoCloseable {
                     Optional<Row> found = TABLE.readOrCreate(connection, same -> select(same, id));
                     checkWritable(connection);
                     Row row = found.orElse(Row.NONE);
-                    return row.turn() >= turn
-                            ? row
-                            : compete(connection, id, new Row(turn, holder), found.isPresent());
+                    Row committed =
+                            row.turn() >= turn
+                                    ? row
+                                    : compete(
+                                            connection,
+                                            id,
+                                            new Row(turn, holder),
+                                            found.isPresent());
+                    if (limitSilence(connection, WRITE_SILENCE, VoteDurability::hasFallenBack)) {
+                        throw errors.fallenBack();
+                    }
+                    return committed;
                 });
     }
 
@@ -140,7 +149,8 @@ public final class JdbcVoteTable implements VoteTable, AutoCloseable {
      */
     private static boolean write(Connection connection, String id, Row row, boolean exists)
             throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(exists ? UPDATE : INSERT)) {
+        String sql = VoteDurability.lasting(connection, exists ? UPDATE : INSERT);
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
             // The server may give each statement of the data source a time limit.
             if (statement.getQueryTimeout() != 0) {
                 statement.setQueryTimeout(0);

@@ -60,6 +60,13 @@ record WitnessErrors(String name) {
                 failure);
     }
 
+    MpregException fallenBack() {
+        return error(
+                ErrorCode.UNAVAILABLE,
+                "has fallen back to asynchronous replication, so a promoted standby could forget a takeover; bring the standby back, or turn semi-synchronous replication off if none is ever promoted",
+                null);
+    }
+
     static boolean isReadOnly(Throwable failure) {
         return failure instanceof SQLException sql
                 && READ_ONLY.matcher(sql.getSQLState() + " " + sql.getMessage()).find();

@@ -19,6 +19,7 @@ import io.mpreg.network.fabric.mesh.PeerReleases;
 import io.mpreg.network.fabric.proof.MemberCredentials;
 import io.mpreg.network.fabric.proof.ProofSettings;
 import io.mpreg.network.fabric.seed.DnsSeeds;
+import io.mpreg.network.fabric.seed.MemberSigns;
 import io.mpreg.network.fabric.seed.SeedSource;
 import io.mpreg.network.fabric.seed.TableSeeds;
 import java.lang.System.Logger;
@@ -114,7 +115,16 @@ public final class Fabric implements AutoCloseable {
                         new AtomicReference<>(Greetings.NONE),
                         new PeerReleases());
         mesh = new Mesh(context, sources, settings.redialDelay());
-        group = new ChannelGroup(context, mesh);
+        group =
+                new ChannelGroup(
+                        context,
+                        mesh,
+                        settings.dataSource()
+                                .map(
+                                        name ->
+                                                new MemberSigns(
+                                                        new NamedDataSource(name, naming),
+                                                        threads)));
     }
 
     private static void check(FabricSettings settings, boolean secured) {

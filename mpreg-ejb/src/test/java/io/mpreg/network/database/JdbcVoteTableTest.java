@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.engine.witness.VoteTable.Row;
+import io.mpreg.engine.cluster.spi.VoteTable.Row;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +40,7 @@ class JdbcVoteTableTest extends VoteTableSteps {
     @ParameterizedTest
     @ValueSource(strings = {"postgresql", "mariadb"})
     void eachTurnHasOneHolderAndEachFailureARemedy(String product) throws Exception {
-        database = new TemporaryDatabase(product);
+        database = new TemporaryDatabase(product, "--log-bin=log");
         JdbcVoteTable clerk = tableIn(database.as("clerk"));
         JdbcVoteTable owner = tableIn(database.as(OWNER));
         aUserWhoMayNotCreateItNeedsTheScriptAndTheGrants(clerk);
@@ -54,7 +55,9 @@ class JdbcVoteTableTest extends VoteTableSteps {
                 ErrorCode.BAD_CONFIGURATION,
                 "READ COMMITTED");
         aCrashKeepsTheRow(owner);
-        if (!database.isMariaDb()) {
+        if (database.isMariaDb()) {
+            noClaimIsWonAfterAFallbackToAsynchronousReplication(owner);
+        } else {
             aClaimThatTheStandbyLacksIsNeverWon();
         }
     }
@@ -152,8 +155,29 @@ class JdbcVoteTableTest extends VoteTableSteps {
         assertThat(read(table).join()).isEqualTo(new Row(9, 4));
     }
 
+    private void noClaimIsWonAfterAFallbackToAsynchronousReplication(JdbcVoteTable table)
+            throws SQLException {
+        database.execute(
+                "SET GLOBAL rpl_semi_sync_master_timeout = 200",
+                "SET GLOBAL rpl_semi_sync_master_enabled = ON");
+        assertFails(table.raise("seat", 11, 5), ErrorCode.UNAVAILABLE, "fallen back");
+        assertFails(read(table), ErrorCode.UNAVAILABLE, "fallen back");
+        database.execute("SET GLOBAL rpl_semi_sync_master_enabled = OFF");
+        assertThat(table.raise("seat", 11, 5).join()).isEqualTo(new Row(11, 5));
+    }
+
+    /* The application's own setting would let the claim pass without the standby. */
     private void aClaimThatTheStandbyLacksIsNeverWon() {
-        JdbcVoteTable table = tableIn(database.as(OWNER));
+        JdbcVoteTable table =
+                tableIn(
+                        TemporaryDatabase.source(
+                                () -> {
+                                    Connection connection = database.as(OWNER).getConnection();
+                                    try (Statement setting = connection.createStatement()) {
+                                        setting.execute("SET synchronous_commit = off");
+                                    }
+                                    return connection;
+                                }));
         CompletableFuture<Row> claim = table.raise("seat", 11, 5);
         // Only the real clock makes a driver cancel.
         assertThatThrownBy(() -> claim.get(6, TimeUnit.SECONDS))

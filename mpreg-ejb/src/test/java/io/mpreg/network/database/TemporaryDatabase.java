@@ -10,6 +10,8 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 
@@ -21,16 +23,16 @@ public final class TemporaryDatabase implements AutoCloseable {
     private final Process server;
     private final String url;
 
-    /** Starts {@code postgresql} or {@code mariadb}. */
-    public TemporaryDatabase(String product) throws IOException {
+    /** Starts {@code postgresql} or {@code mariadb}, which alone takes options. */
+    public TemporaryDatabase(String product, String... options) throws IOException {
         String port;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = Integer.toString(free.getLocalPort());
         }
-        server =
-                new ProcessBuilder("../it/orders/" + product, port, OWNER, PASSWORD)
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
+        List<String> command =
+                new ArrayList<>(List.of("../it/orders/" + product, port, OWNER, PASSWORD));
+        command.addAll(List.of(options));
+        server = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         url = server.inputReader().readLine();
         assertThat(url).as("%s is installed and has started", product).isNotNull();
     }

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.spi.VoteTable.Row;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
-import io.mpreg.engine.witness.VoteTable.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

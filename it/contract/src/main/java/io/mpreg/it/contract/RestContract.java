@@ -154,6 +154,11 @@ public interface RestContract {
     }
 
     @Test
+    default void answersALoadBalancerUnderAnyHostName() throws Exception {
+        assertThat(statusLine("/mpreg/serving", "other.example")).contains("200");
+    }
+
+    @Test
     default void tellsItsOwnPagesFromOthersOverHttp2() throws Exception {
         for (String own : List.of(URI.create(Node.https()).getAuthority(), "localhost")) {
             Map<String, String> page = Map.of("origin", "https://" + own);

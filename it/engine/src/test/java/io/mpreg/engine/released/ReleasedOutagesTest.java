@@ -4,9 +4,9 @@ import static io.mpreg.engine.released.DataRecorder.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.engine.cluster.spi.VoteTable;
 import io.mpreg.engine.node.Archives;
 import io.mpreg.engine.witness.SimulatedDatabase;
-import io.mpreg.engine.witness.VoteTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

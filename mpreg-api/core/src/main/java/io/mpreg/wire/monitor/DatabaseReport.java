@@ -32,14 +32,21 @@ public record DatabaseReport(
      * @param receiver its class and method
      * @param work such as {@code a message of queue 'invoices'}
      * @param session the database's id of the blocking session; 0 if it is unknown
-     * @param holder that session and the remedy, or the reason why it is unknown
+     * @param holder that session in words, or the reason why it is unknown
+     * @param remedy the statement that ends that session; empty if it is unknown
      */
     public record LockWait(
-            String receiver, String work, long waitedMs, long session, String holder) {
+            String receiver,
+            String work,
+            long waitedMs,
+            long session,
+            String holder,
+            String remedy) {
         public LockWait {
             receiver = ReceiverReport.cut(receiver, MAX_TEXT);
             work = ReceiverReport.cut(work, MAX_TEXT);
             holder = ReceiverReport.cut(holder, MAX_TEXT);
+            remedy = ReceiverReport.cut(remedy, MAX_TEXT);
         }
     }
 

@@ -35,16 +35,22 @@ public final class BranchCommands extends BaseCommand {
     @Command(description = "Commits a branch by hand, which is a heuristic decision.")
     void commit(
             @Parameters(paramLabel = "TRANSACTION") String transaction,
-            @Mixin Confirmation confirmation) {
-        confirmation.require(terminal, "Commits branch " + transaction + "." + HEURISTIC);
+            @Mixin LossConfirmation confirmation) {
+        confirmation.require(
+                terminal,
+                "Commits branch " + transaction + "." + HEURISTIC,
+                () -> new TransactionRows(rest(), transaction).prepared("branches"));
         send("POST", path("branches", transaction, "commit"), "Committed.");
     }
 
     @Command(description = "Rolls a branch back by hand, which is a heuristic decision.")
     void rollback(
             @Parameters(paramLabel = "TRANSACTION") String transaction,
-            @Mixin Confirmation confirmation) {
-        confirmation.require(terminal, "Rolls back branch " + transaction + "." + HEURISTIC);
+            @Mixin LossConfirmation confirmation) {
+        confirmation.require(
+                terminal,
+                "Rolls back branch " + transaction + "." + HEURISTIC,
+                () -> new TransactionRows(rest(), transaction).prepared("branches"));
         send("POST", path("branches", transaction, "rollback"), "Rolled back.");
     }
 

@@ -1,7 +1,9 @@
 package io.mpreg.cli.command;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.connection.RestClient;
+import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Table;
 import java.util.ArrayList;
@@ -14,7 +16,11 @@ import picocli.CommandLine.Parameters;
 /** The verbs of {@code cluster}, and {@code node forget}. */
 @Command(name = "cluster", description = "The registry of the cluster, and its repair.")
 public final class ClusterCommands extends BaseCommand {
+    private static final String WORKFLOWS = "mpreg.rpc.replicated.calls";
     private static final String NOTHING_LOST = "Nothing has lost its majority.";
+
+    private static final String FORCE =
+            "Goes on although the database shows that an absent node is alive.";
 
     public ClusterCommands(Connector connector) {
         super(connector);
@@ -62,6 +68,7 @@ public final class ClusterCommands extends BaseCommand {
     void recover(
             @Option(names = "--dry-run", description = "Only says what may be lost.")
                     boolean dryRun,
+            @Option(names = "--force", description = FORCE) boolean force,
             @Mixin Confirmation confirmation) {
         Row plan = rest().send("POST", "cluster/recover", Row.of("dryRun", true));
         List<String> losses = losses(plan);
@@ -69,10 +76,19 @@ public final class ClusterCommands extends BaseCommand {
             terminal.result(plan, losses.isEmpty() ? List.of(NOTHING_LOST) : losses);
             return;
         }
+        List<String> alive = plan.texts("alive");
+        if (!alive.isEmpty() && !force) {
+            throw CommandFailure.of(
+                    ErrorCode.CONFLICT.id(),
+                    "nothing was changed, because "
+                            + String.join(", and ", plan.texts("warnings"))
+                            + ". Repair the network between the nodes. To go on without a running node, stop it first, or add --force");
+        }
         losses.forEach(terminal::note);
         confirmation.require(
                 terminal, "If the absent nodes can still be started, start them instead.");
-        Row done = rest().send("POST", "cluster/recover", Row.of());
+        // A node of 0.5.0 refuses the field.
+        Row done = rest().send("POST", "cluster/recover", force ? Row.of("force", true) : Row.of());
         List<String> lines = new ArrayList<>();
         if (!done.row("registry").fields().isEmpty()) {
             lines.add("Recovered the registry.");
@@ -82,8 +98,12 @@ public final class ClusterCommands extends BaseCommand {
         terminal.result(done, lines.isEmpty() ? List.of(NOTHING_LOST) : lines);
     }
 
+    private static List<String> warnings(Row plan) {
+        return plan.texts("warnings").stream().map(text -> "Warning: " + text + ".").toList();
+    }
+
     private static List<String> losses(Row plan) {
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(warnings(plan));
         Row registry = plan.row("registry");
         if (!registry.fields().isEmpty()) {
             lines.add(
@@ -102,6 +122,10 @@ public final class ClusterCommands extends BaseCommand {
                                             + group.text("source")
                                             + ". These queues may lose their latest messages, and deliver acknowledged ones again: ")
                             + group.text("queues"));
+            if (group.texts("queues").contains(WORKFLOWS)) {
+                lines.add(
+                        "The latest workflows may be missing, and others may repeat their latest steps and their onEnd.");
+            }
         }
         return lines;
     }
@@ -112,6 +136,12 @@ public final class ClusterCommands extends BaseCommand {
         @Parameters(paramLabel = "NODE")
         String node = "";
 
+        @Option(names = "--dry-run", description = "Only says what would be lost.")
+        boolean dryRun;
+
+        @Option(names = "--force", description = FORCE)
+        boolean force;
+
         @Mixin Confirmation confirmation = new Confirmation();
 
         Forget(Connector connector) {
@@ -120,12 +150,21 @@ public final class ClusterCommands extends BaseCommand {
 
         @Override
         public void run() {
+            String path = RestClient.path("nodes", node);
+            if (dryRun) {
+                Row plan = rest().send("DELETE", path + "?dryRun=true", Row.of());
+                List<String> lines = new ArrayList<>(warnings(plan));
+                lines.add(line("emptied", plan));
+                lines.add(line("replaced", plan));
+                terminal.result(plan, lines);
+                return;
+            }
             confirmation.require(
                     terminal,
                     "The queues that only "
                             + node
                             + " stores start empty on other nodes, and its replicas are replaced.");
-            Row effects = rest().send("DELETE", RestClient.path("nodes", node), Row.of());
+            Row effects = rest().send("DELETE", force ? path + "?force=true" : path, Row.of());
             terminal.result(
                     effects,
                     List.of(

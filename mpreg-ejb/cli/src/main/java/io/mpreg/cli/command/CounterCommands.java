@@ -43,7 +43,9 @@ public final class CounterCommands extends BaseCommand {
     }
 
     @Command(aliases = "delete", description = "Removes a counter, which then begins at 0 again.")
-    void rm(@Parameters(paramLabel = "COUNTER") String counter, @Mixin Confirmation confirmation) {
+    void rm(
+            @Parameters(paramLabel = "COUNTER") String counter,
+            @Mixin LossConfirmation confirmation) {
         String value = rest().get(path("counters", counter)).text("value");
         confirmation.requireName(
                 terminal,

@@ -184,7 +184,7 @@ public final class DeadLetterCommands extends BaseCommand {
     final class Discard implements Callable<Integer> {
         @Mixin Selection selection = new Selection();
 
-        @Mixin Confirmation confirmation = new Confirmation();
+        @Mixin LossConfirmation confirmation = new LossConfirmation();
 
         @Override
         public Integer call() throws InterruptedException {

@@ -151,7 +151,7 @@ public final class MonitorCommands extends BaseCommand {
                 splitSynopsisLabel = ",",
                 paramLabel = "NEED",
                 description =
-                        "With --production, what you do without on purpose: login, tls, copies, vote, outbox, edition or dev.")
+                        "With --production, what you do without on purpose: login, tls, copies, vote, outbox, keepalive, edition or dev.")
         List<ProductionCheck.Need> accepted = new ArrayList<>();
 
         @Override
@@ -193,10 +193,9 @@ public final class MonitorCommands extends BaseCommand {
                 Row listed =
                         receivers ? rest().list("receivers", Row.of(), Integer.MAX_VALUE) : null;
                 int exit =
-                        verdict(
-                                state,
-                                state == CheckState.OK ? "all healthy" : reasons(health, alerts),
-                                figures);
+                        state == CheckState.OK
+                                ? verdict(state, "all healthy", figures)
+                                : trouble(state, reasons(health, alerts), figures);
                 FailoverNotes.of(rest()).forEach(terminal::note);
                 if (listed != null) {
                     terminal.table(listed, ReceiverCommands.columns());
@@ -223,6 +222,8 @@ public final class MonitorCommands extends BaseCommand {
                         + ")";
         List<String> lines = new ArrayList<>(List.of(statusLine(state, message)));
         lacking.forEach(one -> lines.add(one.line()));
+        List<ProductionCheck.Finding> notes =
+                check.notes().stream().filter(one -> !accepted.contains(one.need())).toList();
         terminal.result(
                 Row.of(
                         "state",
@@ -232,6 +233,7 @@ public final class MonitorCommands extends BaseCommand {
                         "findings",
                         lacking.stream().map(one -> one.row().fields()).toList()),
                 lines);
+        notes.forEach(one -> terminal.note("Note on " + one.line()));
         return state.ordinal();
     }
 
@@ -254,6 +256,25 @@ public final class MonitorCommands extends BaseCommand {
             case "CRITICAL" -> CheckState.CRITICAL;
             default -> CheckState.WARNING;
         };
+    }
+
+    /* The JSON keeps its message, which scripts may read. */
+    private int trouble(CheckState state, String reasons, String figures) {
+        CheckCauses found = CheckCauses.of(rest());
+        if (found.causes().isEmpty()) {
+            return verdict(state, reasons, figures);
+        }
+        terminal.result(
+                Row.of(
+                        "state",
+                        state,
+                        "message",
+                        reasons,
+                        "causes",
+                        found.causes().stream().map(Row::fields).toList()),
+                statusLine(state, found.text()) + figures);
+        found.symptoms().forEach(terminal::note);
+        return state.ordinal();
     }
 
     private int verdict(CheckState state, String message, String figures) {

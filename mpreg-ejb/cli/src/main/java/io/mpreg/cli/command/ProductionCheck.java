@@ -8,6 +8,7 @@ import io.mpreg.wire.monitor.ApplicationSetup.OutboxDatabase;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +32,7 @@ final class ProductionCheck {
         COPIES,
         VOTE,
         OUTBOX,
+        KEEPALIVE,
         EDITION,
         DEV;
 
@@ -62,6 +64,7 @@ final class ProductionCheck {
     private final Row queues;
 
     private final List<Finding> findings = new ArrayList<>();
+    private final List<Finding> notes = new ArrayList<>();
 
     /**
      * Reads the cluster.
@@ -93,6 +96,10 @@ final class ProductionCheck {
             checkFailover(rest.get("cluster/registry"));
         }
         checkApplications();
+        for (DatabaseNeeds.Gap gap : DatabaseNeeds.of(applications)) {
+            (gap.fails() ? findings : notes).add(gap.finding());
+        }
+        findings.sort(Comparator.comparing(Finding::need));
     }
 
     private List<Row> all(String path) {
@@ -110,6 +117,11 @@ final class ProductionCheck {
 
     List<Finding> findings() {
         return List.copyOf(findings);
+    }
+
+    /** Returns what it could not read, and what only a later edition would need. */
+    List<Finding> notes() {
+        return List.copyOf(notes);
     }
 
     /** Returns what was checked, so that an application that has not reported is noticed. */

@@ -125,7 +125,7 @@ public final class QueueCommands extends BaseCommand {
                             paramLabel = "commit|rollback",
                             description = "Acknowledges its messages, or delivers them again.")
                     Ending ending,
-            @Mixin Confirmation confirmation) {
+            @Mixin LossConfirmation confirmation) {
         String effect = ending == Ending.COMMIT ? "acknowledged" : "delivered again";
         confirmation.require(
                 terminal,
@@ -135,7 +135,8 @@ public final class QueueCommands extends BaseCommand {
                         + transaction
                         + " holds will be "
                         + effect
-                        + ".");
+                        + ".",
+                () -> new TransactionRows(rest(), transaction).held(queue));
         String verb = ending.name().toLowerCase(Locale.ROOT);
         Row ended =
                 rest().send("POST", path("queues", queue, "holds", transaction, verb), Row.of());
@@ -274,7 +275,8 @@ public final class QueueCommands extends BaseCommand {
     }
 
     @Command(description = "Discards the waiting messages; of a stream, all that it retains.")
-    void purge(@Parameters(paramLabel = "QUEUE") String queue, @Mixin Confirmation confirmation) {
+    void purge(
+            @Parameters(paramLabel = "QUEUE") String queue, @Mixin LossConfirmation confirmation) {
         confirmation.requireName(
                 terminal,
                 "This discards " + messages(queue, "ready", "delayed") + " of " + queue + ".",
@@ -286,7 +288,7 @@ public final class QueueCommands extends BaseCommand {
     }
 
     @Command(aliases = "delete", description = "Deletes a queue with its messages.")
-    void rm(@Parameters(paramLabel = "QUEUE") String queue, @Mixin Confirmation confirmation) {
+    void rm(@Parameters(paramLabel = "QUEUE") String queue, @Mixin LossConfirmation confirmation) {
         confirmation.requireName(
                 terminal,
                 "This deletes "

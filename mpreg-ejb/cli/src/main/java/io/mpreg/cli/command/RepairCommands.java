@@ -99,7 +99,7 @@ public final class RepairCommands extends BaseCommand {
     @Command(name = "remove", description = "Removes ready or delayed messages.")
     final class Remove implements Runnable {
         @Mixin Named named = new Named();
-        @Mixin Confirmation confirmation = new Confirmation();
+        @Mixin LossConfirmation confirmation = new LossConfirmation();
 
         @Override
         public void run() {

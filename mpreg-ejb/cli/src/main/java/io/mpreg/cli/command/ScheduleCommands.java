@@ -168,7 +168,7 @@ public final class ScheduleCommands extends BaseCommand {
     @Command(aliases = "delete", description = "Removes a schedule. Its messages stay.")
     void rm(
             @Parameters(paramLabel = "SCHEDULE") String schedule,
-            @Mixin Confirmation confirmation) {
+            @Mixin LossConfirmation confirmation) {
         Row found = rest().get(path("schedules", schedule));
         confirmation.requireName(
                 terminal,

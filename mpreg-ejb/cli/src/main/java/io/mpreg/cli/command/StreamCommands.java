@@ -155,7 +155,7 @@ public final class StreamCommands extends BaseCommand {
                 description = PositionText.FORMS + ".")
         StreamPosition to = StreamPosition.FIRST;
 
-        @Mixin Confirmation confirmation = new Confirmation();
+        @Mixin LossConfirmation confirmation = new LossConfirmation();
 
         @Override
         public void run() {
@@ -191,7 +191,7 @@ public final class StreamCommands extends BaseCommand {
                     "Deletes a group that has no consumer, if it is of a stream, has a backlog or was declared.")
     final class DeleteGroup implements Runnable {
         @Mixin Group group = new Group();
-        @Mixin Confirmation confirmation = new Confirmation();
+        @Mixin LossConfirmation confirmation = new LossConfirmation();
 
         @Override
         public void run() {

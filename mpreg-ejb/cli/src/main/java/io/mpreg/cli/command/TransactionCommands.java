@@ -72,24 +72,26 @@ public final class TransactionCommands extends BaseCommand {
     @Command(description = "Sends the messages of an undecided transaction.")
     void commit(
             @Parameters(paramLabel = "TRANSACTION") String transaction,
-            @Mixin Confirmation confirmation) {
+            @Mixin LossConfirmation confirmation) {
         confirmation.require(
                 terminal,
                 "Sends the messages of "
                         + transaction
-                        + ". Go on only if your database has its changes.");
+                        + ". Go on only if your database has its changes.",
+                () -> new TransactionRows(rest(), transaction).prepared("transactions"));
         decide(transaction, "commit", "Committed.");
     }
 
     @Command(description = "Discards the messages of an undecided transaction.")
     void rollback(
             @Parameters(paramLabel = "TRANSACTION") String transaction,
-            @Mixin Confirmation confirmation) {
+            @Mixin LossConfirmation confirmation) {
         confirmation.require(
                 terminal,
                 "Discards the messages of "
                         + transaction
-                        + ". Go on only if your database lacks its changes.");
+                        + ". Go on only if your database lacks its changes.",
+                () -> new TransactionRows(rest(), transaction).prepared("transactions"));
         decide(transaction, "rollback", "Rolled back.");
     }
 

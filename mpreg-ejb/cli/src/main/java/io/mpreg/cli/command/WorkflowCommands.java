@@ -247,7 +247,7 @@ public final class WorkflowCommands extends BaseCommand {
                             description = "The value of a step that is done. Default: null.")
                     @Nullable String value,
             @Option(names = "--not-done", description = "It has had no effect.") boolean notDone,
-            @Mixin Confirmation confirmation) {
+            @Mixin LossConfirmation confirmation) {
         if (done == notDone || (notDone && value != null)) {
             throw CommandFailure.wrongUse(
                     "give either --done, perhaps with --value, or --not-done");
@@ -287,7 +287,7 @@ public final class WorkflowCommands extends BaseCommand {
     void skip(
             @Parameters(index = "0", paramLabel = "ID") String id,
             @Parameters(index = "1", paramLabel = "STEP") String step,
-            @Mixin Confirmation confirmation) {
+            @Mixin LossConfirmation confirmation) {
         boolean compensating =
                 rest().get(path("workflows", id))
                         .text("state")
@@ -308,7 +308,7 @@ public final class WorkflowCommands extends BaseCommand {
     }
 
     @Command(description = "Starts no further step, and runs the compensations that are due.")
-    void cancel(@Parameters(paramLabel = "ID") String id, @Mixin Confirmation confirmation) {
+    void cancel(@Parameters(paramLabel = "ID") String id, @Mixin LossConfirmation confirmation) {
         confirmation.require(
                 terminal,
                 "No further step of "

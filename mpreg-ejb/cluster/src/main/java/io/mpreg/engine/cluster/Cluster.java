@@ -19,6 +19,7 @@ import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.cluster.spi.RequestHandler;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.cluster.spi.Standing;
+import io.mpreg.engine.cluster.spi.VoteTable;
 import io.mpreg.engine.cluster.spi.Witness;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.time.HybridClock;
@@ -173,6 +174,11 @@ public final class Cluster implements AutoCloseable {
     /** Sets the greetings, before the cluster starts. */
     public void greetWith(Greetings greetings) {
         group.greetWith(greetings);
+    }
+
+    /** Returns the member table as a place for signs of life, if the cluster has one. */
+    public Optional<VoteTable> memberTable() {
+        return group.memberTable();
     }
 
     public Discovery discovery() {

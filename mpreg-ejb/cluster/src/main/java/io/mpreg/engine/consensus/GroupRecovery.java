@@ -70,11 +70,16 @@ public final class GroupRecovery {
     public Optional<Member> best(String group) {
         Map<Member, RaftReplica.LogEnd> ends = new LinkedHashMap<>();
         for (Member holder : directory.holders(group)) {
-            ends.put(holder, questions.await(questions.ask(holder, SURVEY, group)));
+            ends.put(holder, end(holder, group));
         }
         return ends.entrySet().stream()
                 .max(Map.Entry.comparingByValue(RaftReplica.LogEnd.ORDER))
                 .map(Map.Entry::getKey);
+    }
+
+    /** Returns the end of a member's log of a group. It blocks. */
+    public RaftReplica.LogEnd end(Member holder, String group) {
+        return questions.await(questions.ask(holder, SURVEY, group));
     }
 
     /** Returns a new id for the continuation of a group, from which {@link #origin} finds it. */
@@ -131,6 +136,31 @@ public final class GroupRecovery {
                                                         successor));
             }
         }
+    }
+
+    /**
+     * Does the same for the replica of a group that a recovery has replaced, if it may have more
+     * than that has kept.
+     */
+    public void importIfAhead(String group, RaftReplica.LogEnd kept) {
+        replicas.of(group).ifPresent(replica -> importIfAhead(replica, group, kept));
+    }
+
+    private void importIfAhead(RaftReplica replica, String group, RaftReplica.LogEnd kept) {
+        var unused =
+                replica.end()
+                        .thenAccept(
+                                own -> {
+                                    if (RaftReplica.LogEnd.ORDER.compare(own, kept) > 0) {
+                                        LOG.log(
+                                                Logger.Level.WARNING,
+                                                "a recovery has gone on without the latest entries of replica group {0}, which this node has. Their messages and workflows are imported; consumed messages may be delivered again",
+                                                group);
+                                        var importing =
+                                                replicas.separate(
+                                                        replica, IMPORT + successorOf(group));
+                                    }
+                                });
     }
 
     /**

@@ -2,9 +2,11 @@ package io.mpreg.engine.witness;
 
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.Sighting;
 import io.mpreg.engine.cluster.spi.VoteParticipant;
 import io.mpreg.engine.cluster.spi.VoteStatus;
 import io.mpreg.engine.cluster.spi.VoteStatus.Condition;
+import io.mpreg.engine.cluster.spi.VoteTable;
 import io.mpreg.engine.cluster.spi.Witness;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.time.DedicatedLoop;
@@ -49,6 +51,7 @@ public final class CastingVote implements Witness, AutoCloseable {
     private final VoteContext context;
     private final VotePeers peers;
     private final HistoryUpkeep history;
+    private final Optional<SignsOfLife> signs;
     private volatile long named = UNTOLD;
     private volatile boolean stopping;
     private volatile boolean running;
@@ -83,6 +86,7 @@ public final class CastingVote implements Witness, AutoCloseable {
                         new ConcurrentSkipListMap<>());
         peers = new VotePeers(cluster, clock);
         history = new HistoryUpkeep(context, peers, loop);
+        signs = table.or(cluster::memberTable).map(rows -> new SignsOfLife(context, rows, loop));
     }
 
     /** Reads the turn, after the registry has locked its folder and before the systems open. */
@@ -98,6 +102,18 @@ public final class CastingVote implements Witness, AutoCloseable {
             tick.wakeHere();
             cluster.workers().repeat(TICK, tick::wakeHere);
         }
+        signs.ifPresent(this::watch);
+    }
+
+    private void watch(SignsOfLife rows) {
+        SerialLoop.Step tick =
+                loop.step(() -> rows.step(!peers.own().state().phase().isContained()));
+        cluster.workers().repeat(Duration.ofMillis(SignsOfLife.PAUSE_MS), tick::wakeHere);
+    }
+
+    @Override
+    public Sighting sighting(String node) {
+        return signs.map(rows -> rows.of(node)).orElseGet(() -> Sighting.unknown(node));
     }
 
     private void step() {

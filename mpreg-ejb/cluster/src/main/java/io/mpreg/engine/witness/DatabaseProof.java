@@ -1,6 +1,7 @@
 package io.mpreg.engine.witness;
 
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.VoteTable;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

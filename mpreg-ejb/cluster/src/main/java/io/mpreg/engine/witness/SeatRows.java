@@ -1,5 +1,6 @@
 package io.mpreg.engine.witness;
 
+import io.mpreg.engine.cluster.spi.VoteTable;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -2,9 +2,10 @@ package io.mpreg.engine.witness;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.spi.VoteTable;
+import io.mpreg.engine.cluster.spi.VoteTable.Row;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.time.VirtualTime;
-import io.mpreg.engine.witness.VoteTable.Row;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

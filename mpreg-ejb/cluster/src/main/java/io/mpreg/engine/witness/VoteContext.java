@@ -2,6 +2,7 @@ package io.mpreg.engine.witness;
 
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.VoteParticipant;
+import io.mpreg.engine.cluster.spi.VoteTable;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;

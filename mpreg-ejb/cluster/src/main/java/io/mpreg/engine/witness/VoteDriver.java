@@ -4,6 +4,7 @@ import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.VoteParticipant;
 import io.mpreg.engine.cluster.spi.VoteStatus.Condition;
+import io.mpreg.engine.cluster.spi.VoteTable;
 import io.mpreg.engine.witness.VoteState.Phase;
 import java.lang.System.Logger;
 import java.util.ArrayList;

@@ -13,6 +13,7 @@ import static io.mpreg.engine.cluster.spi.VoteStatus.Condition.SPLIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.engine.cluster.spi.VoteStatus.Condition;
+import io.mpreg.engine.cluster.spi.VoteTable;
 import io.mpreg.engine.witness.VotingPair.Node;
 import java.util.HashMap;
 import java.util.List;

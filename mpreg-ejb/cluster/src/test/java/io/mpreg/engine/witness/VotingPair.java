@@ -9,6 +9,7 @@ import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.cluster.spi.VoteParticipant;
 import io.mpreg.engine.cluster.spi.VoteStatus;
 import io.mpreg.engine.cluster.spi.VoteStatus.Condition;
+import io.mpreg.engine.cluster.spi.VoteTable;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.time.Platform;

@@ -317,7 +317,14 @@ public final class ApplicationReports {
                     AlertType.LOCK_WAIT,
                     application + "/" + wait.receiver(),
                     wait.waitedMs() / 1e3,
-                    wait.work() + " needs it; " + wait.holder());
+                    wait.work()
+                            + " needs it; "
+                            + (wait.remedy().isEmpty()
+                                    ? wait.holder()
+                                    : "the holder is "
+                                            + wait.holder()
+                                            + ". If that server is gone or has restarted, run in the database: "
+                                            + wait.remedy()));
         }
     }
 

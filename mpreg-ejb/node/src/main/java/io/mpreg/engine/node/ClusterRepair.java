@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 
 /**
  * An operator's commands for nodes that are gone for good. Nothing that such a node has stored is
- * given up: if it returns, its definitions and messages are imported. Only the events that were
- * collected for its workflows go.
+ * given up: if it returns, its definitions, messages and workflows are imported. Only the events
+ * that were collected for its workflows go.
  *
  * <p><b>Threads.</b> Thread-safe. Every method blocks.
  */
@@ -37,8 +37,12 @@ public final class ClusterRepair {
      * The parts of the cluster that have lost their majority.
      *
      * @param registry empty if the registry has a leader, or can elect one
+     * @param absent the nodes whose work is missing until they return
      */
-    public record Losses(Optional<ClusterRegistry.Recovery> registry, List<LostGroup> groups) {}
+    public record Losses(
+            Optional<ClusterRegistry.Recovery> registry,
+            List<LostGroup> groups,
+            AbsentNodes absent) {}
 
     private ClusterRepair(Systems systems, ClusterRegistry registry) {
         this.cluster = systems.cluster().orElseThrow();
@@ -53,16 +57,45 @@ public final class ClusterRepair {
         return systems.sharedRegistry().map(registry -> new ClusterRepair(systems, registry));
     }
 
-    /**
-     * Removes a node from the cluster, and gives its queues and replicas to others. It is safe to
-     * repeat after a failure.
-     */
-    public Forgotten forget(String node) {
+    private AbsentNodes lookFor(String node) {
         if (cluster.member(node).isPresent()) {
             throw MpregException.of(
                     ErrorCode.CONFLICT,
                     "node '" + node + "' is running; stop it first, and it hands over its queues",
                     Map.of("node", node));
+        }
+        return AbsentNodes.look(cluster, List.of(node));
+    }
+
+    /** Returns what {@link #forget} would do now, as if each replica found another node. */
+    public Forgotten effectsOfForgetting(String node) {
+        AbsentNodes absent = lookFor(node);
+        List<String> groups = replicas.groupsOn(node);
+        List<String> emptied = new ArrayList<>(queues.ownership().ownedBy(node));
+        if (calls.flatMap(all -> all.hadOpenRequests(node)).orElse(false)) {
+            emptied.add(RequestMoves.QUEUE);
+        }
+        if (!cluster.standing().nodes().contains(node) && emptied.isEmpty() && groups.isEmpty()) {
+            throw MpregRequestException.notFound("node", node);
+        }
+        return new Forgotten(emptied, groups, List.of(), absent.warnings());
+    }
+
+    /** Forgets a node, unless it is known to run. */
+    public Forgotten forget(String node) {
+        return forget(node, false);
+    }
+
+    /**
+     * Removes a node from the cluster, and gives its queues and replicas to others. It is safe to
+     * repeat after a failure.
+     *
+     * @param force true to do so although a database shows that it runs
+     */
+    public Forgotten forget(String node, boolean force) {
+        AbsentNodes absent = lookFor(node);
+        if (!force) {
+            absent.requireSilence("forgetting the node");
         }
         List<String> groups = replicas.groupsOn(node);
         boolean collected = collectors.map(all -> all.forget(node)).orElse(false);
@@ -85,7 +118,8 @@ public final class ClusterRepair {
         return new Forgotten(
                 emptied,
                 Objects.requireNonNull(moved.get(true)),
-                Objects.requireNonNull(moved.get(false)));
+                Objects.requireNonNull(moved.get(false)),
+                absent.warnings());
     }
 
     /** Returns whether a group becomes whole without a further node, by the vote of a witness. */
@@ -102,18 +136,32 @@ public final class ClusterRepair {
 
     /** Returns what {@link #recover} would do now. */
     public Losses losses() {
-        return new Losses(registry.neededRecovery(), replicas.lost());
+        boolean needed = registry.neededRecovery().isPresent() || !replicas.lost().isEmpty();
+        AbsentNodes absent =
+                needed ? AbsentNodes.look(cluster, cluster.standing().away()) : AbsentNodes.NONE;
+        // The nodes may have returned meanwhile.
+        return new Losses(registry.neededRecovery(), replicas.lost(), absent);
+    }
+
+    /** Recovers, unless an absent node is known to run. */
+    public Losses recover() {
+        return recover(false);
     }
 
     /**
      * Continues the registry and each group without a majority from its best surviving copy, and
      * returns what it has recovered.
+     *
+     * @param force true to do so although a database shows that an absent node runs
      */
-    public Losses recover() {
-        Optional<ClusterRegistry.Recovery> needed = registry.neededRecovery();
+    public Losses recover(boolean force) {
+        Losses plan = losses();
+        if (!force) {
+            plan.absent().requireSilence("the recovery");
+        }
         registry.recover();
         List<LostGroup> groups = replicas.lost();
         groups.forEach(replicas::recover);
-        return new Losses(needed, groups);
+        return new Losses(plan.registry(), groups, plan.absent());
     }
 }

@@ -86,7 +86,7 @@ final class ClusterWatch {
         String self = systems.info().node();
         alerts.watchNamed(
                 AlertType.MEMBER_MISSING,
-                () -> explain(away().stream(), ClusterWatch::remedyForAbsent),
+                () -> explain(away().stream(), this::remedyForAbsent),
                 memberAlertLimit);
         alerts.watchNamed(AlertType.NODE_REFUSED, systems.cluster().orElseThrow()::refusedNodes);
         QueueOwnership queues = systems.queues().ownership();
@@ -95,19 +95,21 @@ final class ClusterWatch {
                 () ->
                         explain(
                                 queues.ownerless().stream().limit(MAX_QUEUE_ALERTS),
-                                queues::whyOwnerless));
+                                queue -> unlessCut(queues.whyOwnerless(queue))));
         watch(
                 alerts,
                 AlertType.REGISTRY_LEADER_MISSING,
                 systems.info().cluster(),
                 () -> !isJoining() && status(systems).leader().isEmpty(),
-                () -> "start its voters; if most are gone for good, run 'mpreg cluster recover'");
+                () ->
+                        unlessCut(
+                                "start its voters; if most are gone for good, run 'mpreg cluster recover'"));
         watch(
                 alerts,
                 AlertType.NOT_CURRENT,
                 self,
                 () -> !isJoining() && !status(systems).current(),
-                () -> status(systems).obstacle());
+                () -> unlessCut(status(systems).obstacle()));
         watch(alerts, AlertType.JOINING, self, this::isJoining, () -> status(systems).obstacle());
         watch(
                 alerts,
@@ -143,8 +145,14 @@ final class ClusterWatch {
         return subjects.distinct().collect(Collectors.toMap(subject -> subject, remedy));
     }
 
-    private static String remedyForAbsent(String node) {
-        return "start it; if it is gone for good, run 'mpreg node forget " + node + "'";
+    private String remedyForAbsent(String node) {
+        return AbsentNodes.remedyForCut(systems, List.of(node))
+                .orElse("start it; if it is gone for good, run 'mpreg node forget " + node + "'");
+    }
+
+    /** Replaces a remedy that assumes dead nodes while one of them is known to run. */
+    private String unlessCut(String remedy) {
+        return AbsentNodes.remedyForCut(systems, away()).orElse(remedy);
     }
 
     private List<String> away() {
@@ -160,7 +168,7 @@ final class ClusterWatch {
         RegistryStatus status = status(systems);
         List<String> reasons = new ArrayList<>();
         if (!status.current()) {
-            reasons.add("The node is not current: " + status.obstacle());
+            reasons.add("The node is not current: " + unlessCut(status.obstacle()));
         }
         if (status.provisional() > 0) {
             reasons.add(

@@ -37,16 +37,28 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
     }
 
     @Override
-    public Forgotten forget(String node) {
-        Forgotten effects =
-                ClusterRepair.of(systems).orElseThrow(() -> refusalAlone(node)).forget(node);
+    public Forgotten forget(Forget request) {
+        String node = request.node();
+        ClusterRepair repair = ClusterRepair.of(systems).orElseThrow(() -> refusalAlone(node));
+        if (request.dryRun()) {
+            return visible(repair.effectsOfForgetting(node));
+        }
+        Forgotten effects = repair.forget(node, request.force());
         LOG.log(
                 Logger.Level.INFO,
                 "{0} has removed node ''{1}'' from the cluster; {2} queues start empty",
                 user(),
                 LogText.of(node),
                 effects.emptied().size());
-        return new Forgotten(visible(effects.emptied()), effects.replaced(), effects.incomplete());
+        return visible(effects);
+    }
+
+    private Forgotten visible(Forgotten effects) {
+        return new Forgotten(
+                visible(effects.emptied()),
+                effects.replaced(),
+                effects.incomplete(),
+                effects.warnings());
     }
 
     private MpregException refusalAlone(String node) {
@@ -59,11 +71,14 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
     }
 
     @Override
-    public Recovered recover(boolean dryRun) {
+    public Recovered recover(Recover request) {
+        boolean dryRun = request.dryRun();
         ClusterRepair.Losses losses =
                 ClusterRepair.of(systems)
-                        .map(repair -> dryRun ? repair.losses() : repair.recover())
-                        .orElse(new ClusterRepair.Losses(Optional.empty(), List.of()));
+                        .map(repair -> dryRun ? repair.losses() : repair.recover(request.force()))
+                        .orElse(
+                                new ClusterRepair.Losses(
+                                        Optional.empty(), List.of(), AbsentNodes.NONE));
         boolean recovered =
                 !dryRun && (losses.registry().isPresent() || !losses.groups().isEmpty());
         if (recovered) {
@@ -77,7 +92,9 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
         return new Recovered(
                 recovered,
                 losses.registry().map(lost -> new Recovered.Registry(lost.source(), lost.absent())),
-                losses.groups().stream().map(this::listed).toList());
+                losses.groups().stream().map(this::listed).toList(),
+                losses.absent().alive(),
+                losses.absent().warnings());
     }
 
     private Recovered.Group listed(LostGroup group) {

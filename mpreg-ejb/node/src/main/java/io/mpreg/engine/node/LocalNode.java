@@ -13,6 +13,7 @@ import io.mpreg.engine.access.AccessRules;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Group;
+import io.mpreg.engine.cluster.spi.VoteTable;
 import io.mpreg.engine.declaration.Declarations;
 import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.gate.AwaitedCallback;
@@ -46,7 +47,6 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Trampoline;
 import io.mpreg.engine.traffic.ClientTraffic;
 import io.mpreg.engine.traffic.TrafficMeter;
-import io.mpreg.engine.witness.VoteTable;
 import io.mpreg.wire.ws.CloseCode;
 import java.time.Duration;
 import java.util.Optional;
@@ -283,21 +283,42 @@ public final class LocalNode implements MpregNode, AutoCloseable {
 
     /** Returns the first obstacle to {@link #isReady}, in words that anyone may read. */
     public Optional<String> whyNotReady() {
+        return whyApart().or(this::whyNotJoined).or(this::whyUnwilling);
+    }
+
+    /**
+     * Returns the reason why it cannot serve clients now, in words that anyone may read. Unlike
+     * readiness, that follows the loss of a majority, and ignores what a restart has to wait for.
+     */
+    public Optional<String> whyNotServing() {
+        boolean current = cluster().map(one -> one.standing().isCurrent()).orElse(true);
+        return whyApart()
+                .or(() -> Optional.of("it has no majority of its cluster").filter(any -> !current))
+                .or(this::whyUnwilling);
+    }
+
+    private Optional<String> whyApart() {
         if (ClusterWatch.isIdTaken(systems)) {
             return Optional.of("another node has its id");
         }
-        if (cluster().flatMap(one -> one.witness().overruling()).isPresent()) {
-            return Optional.of("its data may contradict those of its partner");
-        }
+        return cluster()
+                .flatMap(one -> one.witness().overruling())
+                .map(cause -> "its data may contradict those of its partner");
+    }
+
+    private Optional<String> whyNotJoined() {
         if (!registry().map(ClusterRegistry::isReady).orElse(true)) {
             return Optional.of("it has not joined a majority of its cluster");
         }
         if (!systems.replicas().isFilled()) {
             return Optional.of("its replicas are being filled");
         }
-        if (!restart.hasReturned()) {
-            return Optional.of("only its partner could serve alone");
-        }
+        return restart.hasReturned()
+                ? Optional.empty()
+                : Optional.of("only its partner could serve alone");
+    }
+
+    private Optional<String> whyUnwilling() {
         if (departure.isDraining()) {
             return Optional.of("it is draining");
         }

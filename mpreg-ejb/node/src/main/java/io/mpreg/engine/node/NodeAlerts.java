@@ -207,6 +207,18 @@ final class NodeAlerts implements AutoCloseable {
     }
 
     private String remedy(ReplicaGroup group) {
+        Optional<String> cut =
+                AbsentNodes.remedyForCut(
+                        systems,
+                        systems.queries().missingMembers().stream()
+                                .filter(
+                                        node ->
+                                                group.leader().isEmpty()
+                                                        || group.behind().contains(node))
+                                .toList());
+        if (cut.isPresent()) {
+            return Character.toUpperCase(cut.get().charAt(0)) + cut.get().substring(1);
+        }
         if (group.leader().isEmpty()) {
             return "Start its nodes; if most are gone for good or damaged, run 'mpreg cluster recover'";
         }

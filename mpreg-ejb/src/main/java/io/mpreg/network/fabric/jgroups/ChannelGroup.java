@@ -7,6 +7,7 @@ import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.ReleaseCheck;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
+import io.mpreg.engine.cluster.spi.VoteTable;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.executor.WorkerSettings;
 import io.mpreg.network.fabric.mesh.Mesh;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -53,6 +55,7 @@ public final class ChannelGroup implements Group {
 
     private final MeshContext context;
     private final Mesh mesh;
+    private final Optional<VoteTable> memberTable;
     private final ThreadPoolExecutor membership;
     private final ThreadPoolExecutor views;
     private final WorkerPool workers;
@@ -62,7 +65,8 @@ public final class ChannelGroup implements Group {
     private volatile List<Member> reported = List.of();
     private boolean paused;
 
-    public ChannelGroup(MeshContext context, Mesh mesh) {
+    public ChannelGroup(MeshContext context, Mesh mesh, Optional<VoteTable> memberTable) {
+        this.memberTable = memberTable;
         this.context = context;
         this.mesh = mesh;
         membership = ordered(context);
@@ -117,6 +121,11 @@ public final class ChannelGroup implements Group {
     @Override
     public Discovery discovery() {
         return mesh.discovery(Set.copyOf(reported));
+    }
+
+    @Override
+    public Optional<VoteTable> memberTable() {
+        return memberTable;
     }
 
     @Override

@@ -27,8 +27,7 @@ public final class TableSeeds implements SeedSource {
                     "CLUSTER_ID VARCHAR(64) NOT NULL, NODE_URL VARCHAR(255) NOT NULL, PRIMARY KEY (CLUSTER_ID, NODE_URL)");
     private static final String SELECT =
             "SELECT CLUSTER_ID, NODE_URL FROM MPREG_MEMBERS WHERE CLUSTER_ID = ?";
-    private static final String INSERT =
-            "INSERT INTO MPREG_MEMBERS (CLUSTER_ID, NODE_URL) VALUES (?, ?)";
+    static final String INSERT = "INSERT INTO MPREG_MEMBERS (CLUSTER_ID, NODE_URL) VALUES (?, ?)";
     private static final String DELETE =
             "DELETE FROM MPREG_MEMBERS WHERE CLUSTER_ID = ? AND NODE_URL = ?";
 

@@ -3,10 +3,14 @@ package io.mpreg.network.fabric.seed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.network.database.NamedDataSource;
 import io.mpreg.network.database.TemporaryDatabase;
 import java.io.IOException;
 import java.net.URI;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +61,34 @@ class TableSeedsTest {
         TableSeeds moved = new TableSeeds("jdbc/x", name -> database, "SHOP", B);
         assertThat(moved.find()).isEmpty();
         assertThat(moved.find()).containsExactly(Seed.of(B));
+
+        signsOfLifeShareTheTable(database);
+        assertThat(moved.find()).containsExactly(Seed.of(B));
+    }
+
+    private static void signsOfLifeShareTheTable(DataSource database) throws SQLException {
+        MemberSigns signs =
+                new MemberSigns(new NamedDataSource("jdbc/x", name -> database), Runnable::run);
+        String id = "n".repeat(200);
+        long before = rows(database);
+        assertThat(signs.raise(id, 0, 0).join().turn()).isZero();
+        for (long count = 8; count <= 11; count++) {
+            signs.raise(id, count, 0).join();
+        }
+        assertThat(signs.raise(id, 0, 0).join().turn()).isEqualTo(11);
+        assertThat(signs.raise(id + "2", 0, 0).join().turn()).isZero();
+        assertThat(rows(database)).isEqualTo(before + 1);
+        signs.delete(id).join();
+        assertThat(rows(database)).isEqualTo(before);
+    }
+
+    private static long rows(DataSource database) throws SQLException {
+        try (Connection connection = database.getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet count = statement.executeQuery("SELECT COUNT(*) FROM MPREG_MEMBERS")) {
+            count.next();
+            return count.getLong(1);
+        }
     }
 
     private void aUserWhoMayNotCreateItIsToldSo() throws SQLException {

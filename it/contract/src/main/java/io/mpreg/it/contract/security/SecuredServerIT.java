@@ -299,6 +299,7 @@ public class SecuredServerIT {
                                 .firstValue(ALLOW_ORIGIN))
                 .isEmpty();
         assertThat(Node.get("/mpreg/access")).contains("MPREG-1401");
+        assertThat(Node.get("/mpreg/serving")).isEqualTo("serving\n");
         assertThat(
                         Users.send(
                                         http,

@@ -215,6 +215,7 @@ final class LockWaits {
                 wait.work.description(),
                 wait.seen - wait.since,
                 blocker.session(),
-                blocker.description());
+                blocker.description(),
+                blocker.remedy());
     }
 }

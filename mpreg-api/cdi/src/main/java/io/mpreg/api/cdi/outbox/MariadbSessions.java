@@ -55,21 +55,21 @@ final class MariadbSessions extends Sessions {
         return first(
                 connection,
                 TABLE_LOCK,
-                row -> new Blocker(0, "its session is in the state '" + row.getString(1) + "'"),
+                row -> Blocker.unknown("its session is in the state '" + row.getString(1) + "'"),
                 session);
     }
 
     private static Blocker blocker(ResultSet row) throws SQLException {
         long id = row.getLong(1);
         return id == 0
-                ? new Blocker(0, "a prepared transaction holds it; see XA RECOVER")
+                ? Blocker.unknown("a prepared transaction holds it; see XA RECOVER")
                 : Blocker.of(id, row.getString(2), row.getLong(3), "KILL " + id);
     }
 
     @Override
     Blocker unnamed() {
-        return new Blocker(
-                0, "the database names its holder only to a user with the privilege PROCESS");
+        return Blocker.unknown(
+                "the database names its holder only to a user with the privilege PROCESS");
     }
 
     @Override

@@ -71,7 +71,7 @@ final class PostgresqlSessions extends Sessions {
     private static Blocker blocker(ResultSet row) throws SQLException {
         long pid = row.getLong(1);
         return pid == 0
-                ? new Blocker(0, "a prepared transaction holds it; see pg_prepared_xacts")
+                ? Blocker.unknown("a prepared transaction holds it; see pg_prepared_xacts")
                 : Blocker.of(
                         pid,
                         row.getString(2),

@@ -31,28 +31,29 @@ sealed class Sessions permits PostgresqlSessions, MariadbSessions {
      * The session for which another one waits.
      *
      * @param session 0 if the database does not tell
-     * @param description the session and the remedy, or the reason why it is unknown
+     * @param description the session, or the reason why it is unknown
+     * @param remedy the statement that ends it; empty if there is none
      */
-    record Blocker(long session, String description) {
+    record Blocker(long session, String description, String remedy) {
+
+        static Blocker unknown(String reason) {
+            return new Blocker(0, reason, "");
+        }
+
         /**
          * Describes a session.
          *
          * @param client its address; empty if it is hidden
          * @param idleSeconds the time since its last statement; -1 if it runs one, or is hidden
-         * @param end the statement that ends it
          */
-        static Blocker of(long session, String client, long idleSeconds, String end) {
+        static Blocker of(long session, String client, long idleSeconds, String remedy) {
             return new Blocker(
                     session,
                     "session "
                             + session
                             + (client.isEmpty() ? "" : " from " + client)
-                            + " holds it"
-                            + (idleSeconds < 0
-                                    ? ""
-                                    : ", and has been idle for " + idleSeconds + " s")
-                            + ". If its server is gone, roll it back with: "
-                            + end);
+                            + (idleSeconds < 0 ? "" : ", idle for " + idleSeconds + " s"),
+                    remedy);
         }
     }
 
@@ -95,7 +96,7 @@ sealed class Sessions permits PostgresqlSessions, MariadbSessions {
 
     /** Returns what to say of a blocker that it has not named. */
     Blocker unnamed() {
-        return new Blocker(0, "the database has not named its holder");
+        return Blocker.unknown("the database has not named its holder");
     }
 
     /**

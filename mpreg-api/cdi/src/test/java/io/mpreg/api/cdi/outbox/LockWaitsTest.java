@@ -131,8 +131,8 @@ class LockWaitsTest extends OutboxFixture {
 
         assertThat(wait.session()).isEqualTo(silentSession);
         assertThat(wait.waitedMs()).isEqualTo(20_000);
-        assertThat(wait.holder()).contains("from ", "has been idle for");
-        server.sql(wait.holder().substring(wait.holder().indexOf("with: ") + "with: ".length()));
+        assertThat(wait.holder()).contains("from ", "idle for");
+        server.sql(wait.remedy());
         waits.probe();
         assertThat(waits.report()).isEmpty();
         assertThat(inTransaction(() -> rows.claim(call(stuck), stuck))).isTrue();
@@ -261,7 +261,7 @@ class LockWaitsTest extends OutboxFixture {
         LockWait wait = probeAndLook();
 
         assertThat(wait.session()).isEqualTo(postgresql ? silentSession : 0);
-        assertThat(wait.holder()).contains(postgresql ? "pg_terminate_backend" : "PROCESS");
+        assertThat(wait.holder()).contains(postgresql ? "session " + silentSession : "PROCESS");
     }
 
     @Test

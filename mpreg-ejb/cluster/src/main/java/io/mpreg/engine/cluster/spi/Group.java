@@ -2,6 +2,7 @@ package io.mpreg.engine.cluster.spi;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -80,6 +81,11 @@ public interface Group extends AutoCloseable {
     /** Returns how far the nodes that the configuration names are found. */
     default Discovery discovery() {
         return Discovery.NOBODY;
+    }
+
+    /** Returns the member table as a place for signs of life, if the cluster has one. */
+    default Optional<VoteTable> memberTable() {
+        return Optional.empty();
     }
 
     /** Leaves the group, after the messages that were sent. */

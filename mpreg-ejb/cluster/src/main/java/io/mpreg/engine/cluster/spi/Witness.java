@@ -66,6 +66,11 @@ public interface Witness {
         return false;
     }
 
+    /** Returns what the witness or the member table shows of a node that is away. */
+    default Sighting sighting(String node) {
+        return Sighting.unknown(node);
+    }
+
     /** Returns whether a peer has missed a turn in which this node has served alone. */
     default boolean isAheadOf(String node) {
         return false;

@@ -64,6 +64,7 @@ public final class Routes {
         HealthResource health = new HealthResource(steps);
         EventResource events = new EventResource(platform.clock());
         table.add("GET /health", health::ofCluster);
+        table.add("GET /diagnosis", new DiagnosisResource(steps, platform.clock())::get);
         table.add("GET /alerts", EventResource::alerts);
         ApplicationResource.addTo(table, steps);
         table.add("GET /timeline", EventResource::timeline);

@@ -19,15 +19,41 @@ public interface ClusterAdministration {
      * @param replaced the groups whose replica on it moves to another node
      * @param incomplete the groups that keep lacking that replica, for want of a further node or of
      *     a leader
+     * @param warnings what a database shows of it
      */
-    record Forgotten(List<String> emptied, List<String> replaced, List<String> incomplete) {}
+    record Forgotten(
+            List<String> emptied,
+            List<String> replaced,
+            List<String> incomplete,
+            List<String> warnings) {}
+
+    /**
+     * The request to forget a node.
+     *
+     * @param force true to do so although a database shows that it runs
+     */
+    record Forget(String node, boolean dryRun, boolean force) {}
+
+    /**
+     * The request for a recovery.
+     *
+     * @param force true to make it although a database shows that an absent node runs
+     */
+    record Recover(boolean dryRun, boolean force) {}
 
     /**
      * The parts of the cluster that had lost their majority.
      *
      * @param recovered false if there are none, or in a dry run
+     * @param alive the absent nodes that are known to run, for which a recovery is refused
+     * @param warnings what a database shows of the absent nodes
      */
-    record Recovered(boolean recovered, Optional<Registry> registry, List<Group> groups) {
+    record Recovered(
+            boolean recovered,
+            Optional<Registry> registry,
+            List<Group> groups,
+            List<String> alive,
+            List<String> warnings) {
 
         /** The node with the best copy of the registry, and the voters that are away. */
         public record Registry(String source, List<String> absent) {}
@@ -39,14 +65,19 @@ public interface ClusterAdministration {
     /** Returns the registry with the states of all nodes. */
     RegistryStatus registry();
 
-    /** Removes a node that is gone for good, and returns the effects. */
-    Forgotten forget(String node);
+    /** Removes a node that is gone for good, and returns the effects. A dry run changes nothing. */
+    Forgotten forget(Forget request);
+
+    /** Removes a node, unless it is known to run. */
+    default Forgotten forget(String node) {
+        return forget(new Forget(node, false, false));
+    }
 
     /**
      * Continues all that has lost its majority, and returns what that is. A dry run changes
      * nothing.
      */
-    Recovered recover(boolean dryRun);
+    Recovered recover(Recover request);
 
     /** Returns the reasons why a node should not stop now; none if that is safe. */
     List<String> reasonsToStay(String node);

@@ -1,11 +1,12 @@
 package io.mpreg.engine.session.spi;
 
-import static io.mpreg.wire.form.FieldTypes.FLAG;
 import static io.mpreg.wire.form.FieldTypes.TEXT;
 
 import io.mpreg.engine.registry.spi.PairNode;
 import io.mpreg.engine.registry.spi.RegistryStatus;
+import io.mpreg.engine.session.spi.ClusterAdministration.Forget;
 import io.mpreg.engine.session.spi.ClusterAdministration.Forgotten;
+import io.mpreg.engine.session.spi.ClusterAdministration.Recover;
 import io.mpreg.engine.session.spi.ClusterAdministration.Recovered;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.form.Nothing;
@@ -66,14 +67,22 @@ public final class ClusterForms {
                             .omitPreset("takeover")
                             .build());
 
-    public static final Operation<String, Forgotten> FORGET =
+    public static final Operation<Forget, Forgotten> FORGET =
             Operation.of(
                     "cluster.forget",
-                    TEXT.convert(String::strip, node -> node).in("node"),
-                    Form.of(Forgotten.class));
+                    Form.builder(Forget.class)
+                            .as("node", TEXT.convert(String::strip, node -> node))
+                            .build(),
+                    Form.builder(Forgotten.class).omitPreset("warnings").build());
 
-    public static final Operation<Boolean, Recovered> RECOVER =
-            Operation.of("cluster.recover", FLAG.in("dryRun"), Form.of(Recovered.class));
+    public static final Operation<Recover, Recovered> RECOVER =
+            Operation.of(
+                    "cluster.recover",
+                    Form.of(Recover.class),
+                    Form.builder(Recovered.class)
+                            .omitPreset("alive")
+                            .omitPreset("warnings")
+                            .build());
 
     private ClusterForms() {}
 }

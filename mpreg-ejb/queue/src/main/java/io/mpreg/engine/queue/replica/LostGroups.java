@@ -5,6 +5,7 @@ import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.consensus.GroupRecovery;
+import io.mpreg.engine.consensus.raft.RaftReplica.LogEnd;
 import io.mpreg.engine.consensus.spi.LostGroup;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueHome;
@@ -99,6 +100,12 @@ public record LostGroups(ReplicatedQueues replicas) {
                 group.source().isPresent()
                         ? recovery.successorOf(origin)
                         : replicas.chooseGroup(queues.get(0).name(), replicas.sizeOf(group.id()));
+        FormerGroups.note(
+                replicas.definitions().registry(),
+                origin,
+                group.source()
+                        .map(survivor -> recovery.end(survivor, origin))
+                        .orElse(new LogEnd(0, 0)));
         // Assign the queues to the successor group in the cluster's registry before that group is
         // started. If this node crashes in between, any other node can see the assignment and
         // complete the recovery.

@@ -110,6 +110,7 @@ public final class ReplicatedQueues implements QueueReplication {
         cluster.workers().repeat(second, () -> groups.dissolveImported(this::isLedAndEmpty));
 
         cluster.workers().repeat(second, new OrphanedGroups(this, cluster)::tick);
+        cluster.workers().repeat(second, new FormerGroups(this, cluster)::tick);
         cluster.workers()
                 .repeat(
                         second,

@@ -1,4 +1,4 @@
-package io.mpreg.engine.witness;
+package io.mpreg.engine.cluster.spi;
 
 import java.util.concurrent.CompletableFuture;
 

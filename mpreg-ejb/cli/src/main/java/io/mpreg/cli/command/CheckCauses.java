@@ -1,0 +1,69 @@
+package io.mpreg.cli.command;
+
+import io.mpreg.cli.connection.RestClient;
+import io.mpreg.cli.terminal.CommandFailure;
+import io.mpreg.cli.terminal.Row;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The causes with which {@code mpreg check} leads, and the alerts that fold beneath them. */
+record CheckCauses(List<Row> causes, List<Row> alerts) {
+
+    private static final int MAX_ALERTS = 500;
+
+    /** Asks for the causes. A node of 0.5.0 has none. */
+    static CheckCauses of(RestClient rest) {
+        try {
+            List<Row> causes = rest.get("diagnosis").rows("causes");
+            return new CheckCauses(
+                    causes,
+                    causes.isEmpty()
+                            ? List.of()
+                            : rest.list("alerts", Row.of("sort", "severity"), MAX_ALERTS)
+                                    .rows("items"));
+        } catch (CommandFailure leavesTheVerdictAsItIs) {
+            return new CheckCauses(List.of(), List.of());
+        }
+    }
+
+    /** Returns the causes in words, followed by the alerts that none explains. */
+    String text() {
+        List<Row> others = alerts.stream().filter(alert -> !isSymptom(alert)).toList();
+        return causes.stream()
+                        .flatMap(one -> Stream.of("summary", "effect", "remedy").map(one::text))
+                        .collect(Collectors.joining(" "))
+                + (others.isEmpty() ? "" : " Also: " + MonitorCommands.reasons(Row.of(), others));
+    }
+
+    /** Returns the line that counts the symptoms, if there are any. */
+    List<String> symptoms() {
+        String counts =
+                alerts.stream()
+                        .filter(this::isSymptom)
+                        .collect(
+                                Collectors.groupingBy(
+                                        alert -> alert.text("alert"), Collectors.counting()))
+                        .entrySet()
+                        .stream()
+                        .map(
+                                one ->
+                                        one.getKey()
+                                                + (one.getValue() > 1 ? " x" + one.getValue() : ""))
+                        .sorted()
+                        .collect(Collectors.joining(", "));
+        return counts.isEmpty()
+                ? List.of()
+                : List.of("Symptoms, which 'mpreg alert ls' shows: " + counts + ".");
+    }
+
+    private boolean isSymptom(Row alert) {
+        return causes.stream()
+                .flatMap(cause -> cause.rows("explains").stream())
+                .anyMatch(
+                        symptom ->
+                                symptom.text("alert").equals(alert.text("alert"))
+                                        && alert.text("subject")
+                                                .startsWith(symptom.text("subject")));
+    }
+}

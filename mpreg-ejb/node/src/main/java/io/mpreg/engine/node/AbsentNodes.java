@@ -1,0 +1,97 @@
+package io.mpreg.engine.node;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Sighting;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The evidence about nodes that a command is to give up. */
+public record AbsentNodes(List<Sighting> sightings) {
+
+    private static final Duration LONGEST_LOOK = Duration.ofSeconds(10);
+
+    static final AbsentNodes NONE = new AbsentNodes(List.of());
+
+    /** Looks for signs of life. It blocks for some seconds if a node has only just gone. */
+    static AbsentNodes look(Cluster cluster, Collection<String> nodes) {
+        Supplier<List<Sighting>> now =
+                () ->
+                        nodes.stream()
+                                .filter(cluster.standing().away()::contains)
+                                .sorted()
+                                .map(cluster.witness()::sighting)
+                                .toList();
+        cluster.await(
+                cluster.workers()
+                        .until(
+                                () ->
+                                        now.get().stream()
+                                                .noneMatch(
+                                                        one -> one.life() == Sighting.Life.PENDING),
+                                LONGEST_LOOK));
+        return new AbsentNodes(now.get());
+    }
+
+    /** Returns the remedy for some missing nodes if one is known to run. It does not block. */
+    static Optional<String> remedyForCut(Systems systems, Collection<String> missing) {
+        List<String> alive =
+                systems.cluster().stream()
+                        .flatMap(cluster -> missing.stream().map(cluster.witness()::sighting))
+                        .filter(Sighting::isAlive)
+                        .map(Sighting::node)
+                        .sorted()
+                        .toList();
+        return alive.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "repair the network to %s, which %s alive"
+                                .formatted(
+                                        String.join(" and ", alive),
+                                        alive.size() == 1 ? "is" : "are"));
+    }
+
+    /** Returns the nodes that are known to run. */
+    public List<String> alive() {
+        return sightings.stream().filter(Sighting::isAlive).map(Sighting::node).toList();
+    }
+
+    /** Returns a sentence for each thing that speaks against the command. */
+    public List<String> warnings() {
+        return sightings.stream().flatMap(AbsentNodes::warning).toList();
+    }
+
+    private static Stream<String> warning(Sighting one) {
+        String node = "node '" + one.node() + "'";
+        if (one.servesAlone()) {
+            return Stream.of(
+                    "%s is alive, and has served alone for %s s"
+                            .formatted(node, one.aloneSeconds()));
+        }
+        if (one.isAlive()) {
+            return Stream.of(node + " is alive: it has just written to the database");
+        }
+        return one.aloneSeconds() == 0
+                ? Stream.empty()
+                : Stream.of(
+                        "%s has served alone for %s s, and only its disk has that work"
+                                .formatted(node, one.aloneSeconds()));
+    }
+
+    /** Refuses a command if a node is known to run. */
+    void requireSilence(String command) {
+        if (!alive().isEmpty()) {
+            throw MpregException.of(
+                    ErrorCode.CONFLICT,
+                    "%s is refused, because %s. Repair the network between the nodes. To go on without a running node, stop it first, or add --force"
+                            .formatted(command, String.join(", and ", warnings())),
+                    Map.of("alive", alive()));
+        }
+    }
+}
