@@ -8,9 +8,10 @@ import { breakerAction } from "./clients.js";
 import { clusterMap, federationMap, nodeStatus } from "./maps.js";
 import { drainNotice, Groups, nodeActions, Registry } from "./replicas.js";
 
+const reasons = (all) => all.length > 0 && html`<details class="reasons"><summary>Why</summary><small>${list(all)}</small></details>`;
 const NODES = [
   text("Node", "node", (node, { self }) => html`${link("cluster", node)} ${self && html`<small>this one</small>`}`),
-  derived("State", (row) => html`${state(nodeStatus(row))} <small>${list(row.reasons?.slice(0, 2))}</small>`, "prose"),
+  derived("State", (row) => html`${state(nodeStatus(row))} ${reasons(row.reasons?.slice(0, 2) ?? [])}`, "prose"),
   text("Registry", "standing", (standing, { draining }) => (draining ? html`<b class="warn">draining</b>` : standing && state(standing))),
   numeric("Memory", "memoryBytes", (used, row) => percent(used / row.memoryLimitBytes)),
   numeric("Disk free", "diskFreeBytes", bytes),

@@ -15,7 +15,8 @@ export function nodeStatus({ state, status }) {
 function ring(boxes) {
   const radius = Math.max(90, boxes.length * 19);
   return boxes.map((box, index) => {
-    const angle = (2 * Math.PI * index) / boxes.length;
+    // The ring is open at the bottom, where the lines to the databases pass.
+    const angle = (2 * Math.PI * (index + 0.5)) / boxes.length - Math.PI / 2;
     return { ...box, x: Math.round(-2.2 * radius * Math.cos(angle)), y: Math.round(-radius * Math.sin(angle)) };
   });
 }
@@ -43,6 +44,11 @@ function reach(links) {
   return links.some(({ broken }) => broken) ? "DEGRADED" : "UP";
 }
 
+function unanswered(links) {
+  const nodes = new Set(links.filter(({ broken }) => broken).map(({ node }) => node));
+  return nodes.size ? [`no answer to ${list([...nodes].sort())}`] : [];
+}
+
 export function clusterMap({ items }, diagnosis = {}, registry = {}) {
   const alive = diagnosis.alive ?? [];
   const load = (node) =>
@@ -56,12 +62,13 @@ export function clusterMap({ items }, diagnosis = {}, registry = {}) {
   const databases = databasesOf(diagnosis, registry).map((one, index, all) => ({
     ...one,
     status: reach(one.links),
+    lines: [...one.lines, ...unanswered(one.links)],
     x: Math.round((index - (all.length - 1) / 2) * (BOX.width + 40)),
     y,
   }));
   const links = databases.flatMap((to) =>
     to.links.flatMap(({ node, broken }) =>
-      boxes.filter(({ name }) => name === node).map((from) => ({ from, to, broken, label: broken ? "no answer" : "" })),
+      boxes.filter(({ name }) => name === node).map((from) => ({ from, to, broken })),
     ),
   );
   return html`<${Graph} label="Members of the cluster" boxes=${[...boxes, ...databases]} edges=${[...edges, ...links]} />`;

@@ -27,7 +27,7 @@ public record DatabaseReport(
     private static final int MAX_TEXT = 500;
 
     /**
-     * The longest wait of one method for a lock.
+     * A wait of one method for a lock.
      *
      * @param receiver its class and method
      * @param work such as {@code a message of queue 'invoices'}

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 /** The causes with which {@code mpreg check} leads, and the alerts that fold beneath them. */
 record CheckCauses(List<Row> causes, List<Row> alerts) {
 
+    static final CheckCauses NONE = new CheckCauses(List.of(), List.of());
+
     private static final int MAX_ALERTS = 500;
 
     /** Asks for the causes. A node of 0.5.0 has none. */
@@ -23,8 +25,13 @@ record CheckCauses(List<Row> causes, List<Row> alerts) {
                             : rest.list("alerts", Row.of("sort", "severity"), MAX_ALERTS)
                                     .rows("items"));
         } catch (CommandFailure leavesTheVerdictAsItIs) {
-            return new CheckCauses(List.of(), List.of());
+            return NONE;
         }
+    }
+
+    /** Returns whether the node lacks a majority, and so knows little of the others. */
+    boolean lacksMajority() {
+        return causes.stream().anyMatch(one -> one.text("cause").equals("NO_MAJORITY"));
     }
 
     /** Returns the causes in words, followed by the alerts that none explains. */

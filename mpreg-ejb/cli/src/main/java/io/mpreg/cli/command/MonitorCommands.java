@@ -192,11 +192,17 @@ public final class MonitorCommands extends BaseCommand {
                                 .collect(Collectors.joining(" ", " | ", ""));
                 Row listed =
                         receivers ? rest().list("receivers", Row.of(), Integer.MAX_VALUE) : null;
+                boolean healthy = state == CheckState.OK;
+                CheckCauses found = healthy ? CheckCauses.NONE : CheckCauses.of(rest());
                 int exit =
-                        state == CheckState.OK
-                                ? verdict(state, "all healthy", figures)
-                                : trouble(state, reasons(health, alerts), figures);
-                FailoverNotes.of(rest()).forEach(terminal::note);
+                        verdict(
+                                state,
+                                healthy ? "all healthy" : reasons(health, alerts),
+                                found,
+                                figures);
+                if (!found.lacksMajority()) {
+                    FailoverNotes.of(rest()).forEach(terminal::note);
+                }
                 if (listed != null) {
                     terminal.table(listed, ReceiverCommands.columns());
                 }
@@ -259,8 +265,7 @@ public final class MonitorCommands extends BaseCommand {
     }
 
     /* The JSON keeps its message, which scripts may read. */
-    private int trouble(CheckState state, String reasons, String figures) {
-        CheckCauses found = CheckCauses.of(rest());
+    private int verdict(CheckState state, String reasons, CheckCauses found, String figures) {
         if (found.causes().isEmpty()) {
             return verdict(state, reasons, figures);
         }

@@ -204,6 +204,14 @@ public final class Alerts {
             } else {
                 raise(key, held, reading, before.id(), before.since());
             }
+        } else if (value == 0 && held == null) {
+            // Its remedy no longer applies.
+            raise(
+                    key,
+                    before.severity(),
+                    new Reading(before.value(), "this is no longer seen"),
+                    before.id(),
+                    before.since());
         }
     }
 

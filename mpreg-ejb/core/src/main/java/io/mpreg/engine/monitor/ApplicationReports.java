@@ -19,11 +19,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
@@ -312,7 +314,11 @@ public final class ApplicationReports {
                     (database.address().isEmpty() ? "" : database.address() + ": ")
                             + database.problem());
         }
+        Set<String> receivers = new HashSet<>();
         for (DatabaseReport.LockWait wait : database.waits()) {
+            if (!receivers.add(wait.receiver())) {
+                continue;
+            }
             readings.add(
                     AlertType.LOCK_WAIT,
                     application + "/" + wait.receiver(),

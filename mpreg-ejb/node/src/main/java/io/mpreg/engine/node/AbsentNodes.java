@@ -77,6 +77,11 @@ public record AbsentNodes(List<Sighting> sightings) {
         if (one.isAlive()) {
             return Stream.of(node + " is alive: it has just written to the database");
         }
+        if (one.life() == Sighting.Life.UNKNOWN) {
+            return Stream.of(
+                    node
+                            + " may be running: this node reaches no witness or member table that would show it");
+        }
         return one.aloneSeconds() == 0
                 ? Stream.empty()
                 : Stream.of(

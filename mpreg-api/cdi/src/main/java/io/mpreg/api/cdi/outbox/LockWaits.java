@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The waits of an application's methods for locks in its database. It knows of three kinds, and
- * keeps the oldest of each kind for each method:
+ * The waits of an application's methods for locks in its database. It knows of three kinds:
  *
  * <ul>
  *   <li>One of MPREG's own rows is locked. The call gives up, and the database names a blocker only
@@ -45,6 +45,10 @@ final class LockWaits {
         final Work work;
         final long since;
         volatile long seen;
+
+        /** The number of the last probe that has waited for it; 0 if none has. */
+        volatile long probed;
+
         volatile Optional<Blocker> blocker = Optional.empty();
 
         Wait(Work work, long since, long seen) {
@@ -56,14 +60,17 @@ final class LockWaits {
 
     private record LockedRow(Wait waiting, DatabaseCall.Row probe) {}
 
+    private record RowId(String receiver, Object work) {}
+
     private record Probe(Wait waiting, long session) {}
 
     private final Database database;
     private final LongSupplier millis;
-    private final Map<String, LockedRow> rows = new ConcurrentHashMap<>();
+    private final Map<RowId, LockedRow> rows = new ConcurrentHashMap<>();
     private final Map<String, Wait> timeouts = new ConcurrentHashMap<>();
     private volatile Map<DatabaseCall, Wait> statements = Map.of();
     private volatile @Nullable Probe probe;
+    private final AtomicLong probes = new AtomicLong();
 
     LockWaits(Database database, LongSupplier millis) {
         this.database = database;
@@ -75,7 +82,8 @@ final class LockWaits {
     }
 
     boolean hasLockedRow(Work work) {
-        return rows.containsKey(work.receiver());
+        return hasLockedRows()
+                && rows.keySet().stream().anyMatch(row -> row.receiver.equals(work.receiver()));
     }
 
     boolean hasWaitingStatements() {
@@ -87,9 +95,13 @@ final class LockWaits {
     }
 
     void lockedOut(DatabaseCall call, DatabaseCall.Row row) {
-        rows.putIfAbsent(
-                call.work.receiver(),
-                new LockedRow(new Wait(call.work, call.begun, millis.getAsLong()), row));
+        boolean hasRoom =
+                database.sessions().canRefuseLocks() && rows.size() < DatabaseReport.MAX_WAITS;
+        if (hasRoom || !hasLockedRow(call.work)) {
+            rows.putIfAbsent(
+                    new RowId(call.work.receiver(), call.work.id()),
+                    new LockedRow(new Wait(call.work, call.begun, millis.getAsLong()), row));
+        }
     }
 
     void timedOut(DatabaseCall call) {
@@ -111,31 +123,50 @@ final class LockWaits {
         }
     }
 
-    /** Tries the key of each locked row in a transaction that it rolls back. */
+    /**
+     * Tries the key of each locked row in a transaction that it rolls back. It waits for the new
+     * rows, for the oldest of each method, and for one more in turn.
+     */
     void probe() {
-        rows.forEach(
-                (receiver, row) -> {
-                    try {
-                        if (database.local(connection -> isLocked(connection, row))) {
-                            row.waiting.seen = millis.getAsLong();
-                            return;
-                        }
-                    } catch (MpregException unknown) {
-                        // The next try of the work shows whether the lock is still there.
-                    }
-                    rows.remove(receiver, row);
-                });
+        List<Map.Entry<RowId, LockedRow>> all =
+                rows.entrySet().stream()
+                        .sorted(Comparator.comparingLong(row -> row.getValue().waiting.since))
+                        .toList();
+        long turn = all.stream().mapToLong(row -> row.getValue().waiting.probed).min().orElse(0);
+        Set<String> methods = new HashSet<>();
+        for (Map.Entry<RowId, LockedRow> entry : all) {
+            LockedRow row = entry.getValue();
+            boolean waits = methods.add(entry.getKey().receiver) || row.waiting.probed == turn;
+            if (staysLocked(row, waits)) {
+                row.waiting.seen = millis.getAsLong();
+            } else {
+                rows.remove(entry.getKey(), row);
+            }
+        }
     }
 
-    private boolean isLocked(Connection connection, LockedRow row) throws SQLException {
-        probe = new Probe(row.waiting, database.sessions().idOf(connection));
+    private boolean staysLocked(LockedRow row, boolean waits) {
+        try {
+            return database.local(connection -> isLocked(connection, row, waits));
+        } catch (MpregException unknown) {
+            // The next try of the work shows whether the lock is still there.
+            return false;
+        }
+    }
+
+    private boolean isLocked(Connection connection, LockedRow row, boolean waits)
+            throws SQLException {
+        if (waits) {
+            row.waiting.probed = probes.incrementAndGet();
+            probe = new Probe(row.waiting, database.sessions().idOf(connection));
+        }
         try {
             row.probe.write(
                     new RowWriter(
                             connection,
                             database.dialect(),
-                            Sessions.UNKNOWN,
-                            PROBE_SECONDS,
+                            waits ? Sessions.UNKNOWN : database.sessions(),
+                            waits ? PROBE_SECONDS : 0,
                             any -> {}));
             return false;
         } catch (SQLException e) {
@@ -191,11 +222,12 @@ final class LockWaits {
         return wait;
     }
 
-    /** Returns the longest wait of each method, the longest first. */
+    /** Returns the longest wait of each method and for each known session, the longest first. */
     List<LockWait> report() {
         long now = millis.getAsLong();
         timeouts.values().removeIf(wait -> now - wait.seen > TIMEOUT_KEPT_MS);
-        Set<String> listed = new HashSet<>();
+        Set<String> methods = new HashSet<>();
+        Set<Long> sessions = new HashSet<>(Set.of(0L));
         return Stream.of(
                         rows.values().stream().map(LockedRow::waiting),
                         statements.values().stream(),
@@ -203,7 +235,11 @@ final class LockWaits {
                 .flatMap(waits -> waits)
                 .map(this::report)
                 .sorted(Comparator.comparingLong(LockWait::waitedMs).reversed())
-                .filter(wait -> listed.add(wait.receiver()))
+                .filter(
+                        wait -> {
+                            boolean newSession = sessions.add(wait.session());
+                            return methods.add(wait.receiver()) || newSession;
+                        })
                 .limit(DatabaseReport.MAX_WAITS)
                 .toList();
     }

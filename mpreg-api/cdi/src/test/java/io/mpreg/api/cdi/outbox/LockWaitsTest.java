@@ -139,6 +139,29 @@ class LockWaitsTest extends OutboxFixture {
     }
 
     @Test
+    void eachSessionOfTheSilentServerIsNamed() throws Exception {
+        knowOfALock();
+        try (Connection other = server.connect()) {
+            other.setAutoCommit(false);
+            long session = database.sessions().idOf(other);
+            InboxKey second = key();
+            claim(other, second);
+            now.addAndGet(1_000);
+            assertLockedOut(() -> rows.claim(call(second), second));
+
+            probeAndLook();
+            assertThat(waits.report())
+                    .extracting(LockWait::session)
+                    .containsExactly(silentSession, session);
+
+            waits.probe();
+            other.rollback();
+        }
+        waits.probe();
+        assertThat(waits.report()).extracting(LockWait::session).containsExactly(silentSession);
+    }
+
+    @Test
     void aBatchGivesUpToo() {
         assertLockedOut(() -> rows.claimAll(call(1), List.of(key(), stuck, key())));
     }

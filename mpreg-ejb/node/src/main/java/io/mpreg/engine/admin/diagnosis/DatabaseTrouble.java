@@ -7,6 +7,7 @@ import io.mpreg.engine.admin.diagnosis.Cause.Symptom;
 import io.mpreg.engine.admin.diagnosis.Facts.Database;
 import io.mpreg.engine.alert.AlertType;
 import io.mpreg.wire.monitor.DatabaseReport.LockWait;
+import io.mpreg.wire.monitor.DatabaseReport.Settings;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
@@ -19,7 +20,7 @@ record DatabaseTrouble(Facts facts) {
     /** A shorter wait for a lock is usual. */
     private static final long LONG_WAIT_MS = 10_000;
 
-    private static final int MAX_STATEMENTS = 10;
+    private static final int MAX_STATEMENTS = 20;
 
     /* Servers may know one database by different addresses, so each application is a group. */
     private Collection<List<Database>> groups() {
@@ -101,18 +102,18 @@ record DatabaseTrouble(Facts facts) {
                                 subject(blind, "has", "have"),
                                 name(away),
                                 facts.since(facts.now().minusMillis(longest))),
-                others.isEmpty()
-                        ? "No server here reaches it, so messages and steps wait, without using up tries."
-                        : subject(others, "reaches it, and does", "reach it, and do")
-                                + " the work of the queues and workflows.",
+                (others.isEmpty()
+                                ? "No server here reaches it, so messages and steps wait, without using up tries."
+                                : subject(others, "reaches it, and does", "reach it, and do")
+                                        + " the work of the queues and workflows.")
+                        + " The error on %s is \"%s\"."
+                                .formatted(away.get(0).node(), away.get(0).report().problem()),
                 (others.isEmpty()
                                 ? "Start the database, or repair the network to it"
                                 : "Repair the network between "
                                         + names(blind)
                                         + " and the database")
-                        + " (the cause: "
-                        + away.get(0).report().problem()
-                        + ").",
+                        + ", unless the error names another cause.",
                 Stream.of(
                                 ofApplications,
                                 ofWork,
@@ -161,9 +162,7 @@ record DatabaseTrouble(Facts facts) {
         String remedy =
                 named.isEmpty()
                         ? "End the transaction that has the lock; " + waits.get(0).holder() + "."
-                        : (statements.size() == 1 ? "The holder is " : "One holder is ")
-                                + named.get(0).holder()
-                                + ". If that server is gone or has restarted, run in the database: "
+                        : "If the holder's server still runs, this ends when it goes on. If it is gone or has restarted, run in the database: "
                                 + statements.stream()
                                         .limit(MAX_STATEMENTS)
                                         .collect(Collectors.joining("; ", "", ";"));
@@ -174,13 +173,30 @@ record DatabaseTrouble(Facts facts) {
                                 statements.size() > 1 ? "locks" : "a lock",
                                 name(group),
                                 facts.since(facts.now().minusMillis(longest))),
-                "That is " + names(waits.stream().map(LockWait::work).sorted().toList()) + ".",
+                "That is "
+                        + names(waits.stream().map(LockWait::work).sorted().toList())
+                        + "."
+                        + (named.isEmpty()
+                                ? ""
+                                : holders(named.get(0), statements.size(), isProxied(group))),
                 remedy,
                 Stream.concat(
                                 Symptom.of("", AlertType.MESSAGE_FAILING, AlertType.ERROR_RATE),
                                 group.stream().flatMap(DatabaseTrouble::symptoms))
                         .distinct()
                         .toList());
+    }
+
+    private static String holders(LockWait first, int count, boolean proxied) {
+        return (count == 1 ? " The holder is " : " Of " + count + " holders, one is ")
+                + first.holder()
+                + (proxied ? "; the address may be that of a pooler" : "")
+                + ". Ending a session rolls its transaction back, and a message or step in it is done again.";
+    }
+
+    private static boolean isProxied(List<Database> group) {
+        return group.stream()
+                .anyMatch(one -> one.report().settings().filter(Settings::proxied).isPresent());
     }
 
     private static Stream<Symptom> symptoms(Database one) {

@@ -123,7 +123,9 @@ record MissingNodes(Facts facts) {
                             + " has served alone"
                             + facts.since(facts.now().minusSeconds(winner.get().aloneSeconds()))
                             + ", and is alive.",
-                    "It does all work, and relays what " + facts.self() + " writes to an outbox.",
+                    "It does all work, also for the sends that commit in an outbox on "
+                            + facts.self()
+                            + ".",
                     repairNetwork(all));
         }
         if (!alive.isEmpty()) {
