@@ -81,3 +81,27 @@ test("old dead letters are a problem, and problems beyond three are folded away"
   await page.getByText("1 more").click();
   await see("Queue 'd' has 81 dead letters");
 });
+
+test("a cause leads, its symptoms fold beneath it, and the picture has the database", async (context) => {
+  const answer = (path, json) => page.route(`**/api/v1/${path}`, (route) => route.fulfill({ json }));
+  const alert = (type, message) => ({ alert: type, subject: "a/shop", severity: "WARNING", node: "a", since: 0, message });
+  const explains = [{ alert: "database_away", subject: "" }];
+  await visit("locks");
+  context.after(() => page.unrouteAll({ behavior: "ignoreErrors" }));
+  await answer("health", { status: "HEALTHY", reasons: [] });
+  await answer("queues?dead=*", { items: [], total: 0, unanswered: [] });
+  await answer("alerts?*", { items: [alert("database_away", "Its symptom"), alert("storage", "Another alert")], total: 2, unanswered: [] });
+  await answer("diagnosis", {
+    causes: [{ cause: "DATABASE_AWAY", summary: "a has not reached the database.", effect: MARKUP, remedy: "Start it.", explains }],
+    databases: [{ node: "a", application: "shop", product: "PostgreSQL", address: "db/shop", awayMs: 9000 }],
+  });
+  await visit("overview");
+  await see("2 problems");
+  await see(MARKUP);
+  await see("Another alert");
+  assert.equal(await page.getByText("Its symptom").filter({ visible: true }).count(), 0);
+  await page.getByText("1 symptom").click();
+  await see("Its symptom");
+  await visit("cluster");
+  await see("no answer to a");
+});

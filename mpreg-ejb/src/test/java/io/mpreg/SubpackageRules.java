@@ -21,7 +21,7 @@ class SubpackageRules {
     /** The subpackages of each system. Each one may use only those after it. */
     private static final Map<String, String> LAYERS =
             Map.ofEntries(
-                    Map.entry("admin", "resource backup inquiry spi"),
+                    Map.entry("admin", "resource diagnosis backup inquiry spi"),
                     Map.entry(
                             "cache",
                             "member cluster cluster.protocol operation region store structure spi"),

@@ -35,7 +35,9 @@ function databasesOf({ databases = [] }, { voters = [], takeover = [] }) {
     lines: [address, list([...new Set(seen.map(({ application }) => application))])],
     links: seen.map(({ node, awayMs }) => ({ node, broken: awayMs > 0 })),
   }));
-  const votes = takeover.filter(({ condition }) => condition).map(({ node, condition }) => ({ node, broken: condition === "DATABASE_AWAY" }));
+  const votes = takeover
+    .filter(({ condition }) => condition)
+    .map(({ node, condition }) => ({ node, broken: condition === "DATABASE_AWAY" }));
   return voters.includes(SEAT) ? [...all, { name: "Witness", lines: ["the third vote", "in a database"], links: votes }] : all;
 }
 
@@ -67,9 +69,7 @@ export function clusterMap({ items }, diagnosis = {}, registry = {}) {
     y,
   }));
   const links = databases.flatMap((to) =>
-    to.links.flatMap(({ node, broken }) =>
-      boxes.filter(({ name }) => name === node).map((from) => ({ from, to, broken })),
-    ),
+    to.links.flatMap(({ node, broken }) => boxes.filter(({ name }) => name === node).map((from) => ({ from, to, broken }))),
   );
   return html`<${Graph} label="Members of the cluster" boxes=${[...boxes, ...databases]} edges=${[...edges, ...links]} />`;
 }

@@ -288,7 +288,9 @@ class IncomingTest extends ChannelCase {
 
         first.subscription.cancel();
 
-        assertThat(consume(int.class, 9).acknowledge(9)).isEqualTo(numbers(1, 10));
+        // The prefetched message returns on another thread, and has no ordering key.
+        assertThat(consume(int.class, 9).acknowledge(9))
+                .containsExactlyInAnyOrderElementsOf(numbers(1, 10));
     }
 
     @Test

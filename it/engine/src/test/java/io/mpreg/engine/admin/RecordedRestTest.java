@@ -62,6 +62,7 @@ class RecordedRestTest extends RestFixture {
     private static final Set<String> UNRECORDED =
             Set.of(
                     "Registry.obstacle",
+                    "Recovery.alive",
                     "DeadLetter.topic",
                     "DeadLetter.orderingKey",
                     "Message.movingTo",

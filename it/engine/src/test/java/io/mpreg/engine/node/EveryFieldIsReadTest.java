@@ -60,6 +60,7 @@ class EveryFieldIsReadTest {
                     Map.entry("xid", "'1:00:01'"),
                     Map.entry("rule", "'strong'"),
                     Map.entry("cluster", "'west'"),
+                    Map.entry("node", "'none'"),
                     Map.entry("policy", "'near'"),
                     Map.entry("session", "'none'"),
                     Map.entry("lock", "'door'"),

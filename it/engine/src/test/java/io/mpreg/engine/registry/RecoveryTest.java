@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.monitor.Alert;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.replica.ReplicaGroup;
 import io.mpreg.api.rpc.Command;
@@ -98,6 +99,11 @@ class RecoveryTest {
                 .singleElement()
                 .asString()
                 .matches("node 'b' is alive, and has served alone for \\d\\d s");
+        assertThat(lab.application("a").monitor().alerts().items())
+                .extracting(Alert::message)
+                .anyMatch(text -> text.contains("repair the network to b, which is alive"))
+                .noneMatch(
+                        text -> text.contains("cluster recover") || text.contains("node forget"));
         assertThatThrownBy(loser::recover).hasMessageContaining("Repair the network");
         assertThatThrownBy(() -> loser.forget("b")).hasMessageContaining("is alive");
         assertThatThrownBy(() -> lab.repair("b").forget("a")).hasMessageContaining("is alive");

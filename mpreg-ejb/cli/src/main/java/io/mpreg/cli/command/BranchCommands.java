@@ -39,7 +39,7 @@ public final class BranchCommands extends BaseCommand {
         confirmation.require(
                 terminal,
                 "Commits branch " + transaction + "." + HEURISTIC,
-                () -> new TransactionRows(rest(), transaction).prepared("branches"));
+                () -> new UndecidedWork(rest(), transaction).prepared("branches"));
         send("POST", path("branches", transaction, "commit"), "Committed.");
     }
 
@@ -50,7 +50,7 @@ public final class BranchCommands extends BaseCommand {
         confirmation.require(
                 terminal,
                 "Rolls back branch " + transaction + "." + HEURISTIC,
-                () -> new TransactionRows(rest(), transaction).prepared("branches"));
+                () -> new UndecidedWork(rest(), transaction).prepared("branches"));
         send("POST", path("branches", transaction, "rollback"), "Rolled back.");
     }
 

@@ -136,7 +136,7 @@ public final class QueueCommands extends BaseCommand {
                         + " holds will be "
                         + effect
                         + ".",
-                () -> new TransactionRows(rest(), transaction).held(queue));
+                () -> new UndecidedWork(rest(), transaction).held(queue));
         String verb = ending.name().toLowerCase(Locale.ROOT);
         Row ended =
                 rest().send("POST", path("queues", queue, "holds", transaction, verb), Row.of());

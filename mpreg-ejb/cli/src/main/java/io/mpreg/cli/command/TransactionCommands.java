@@ -78,7 +78,7 @@ public final class TransactionCommands extends BaseCommand {
                 "Sends the messages of "
                         + transaction
                         + ". Go on only if your database has its changes.",
-                () -> new TransactionRows(rest(), transaction).prepared("transactions"));
+                () -> new UndecidedWork(rest(), transaction).prepared("transactions"));
         decide(transaction, "commit", "Committed.");
     }
 
@@ -91,7 +91,7 @@ public final class TransactionCommands extends BaseCommand {
                 "Discards the messages of "
                         + transaction
                         + ". Go on only if your database lacks its changes.",
-                () -> new TransactionRows(rest(), transaction).prepared("transactions"));
+                () -> new UndecidedWork(rest(), transaction).prepared("transactions"));
         decide(transaction, "rollback", "Rolled back.");
     }
 

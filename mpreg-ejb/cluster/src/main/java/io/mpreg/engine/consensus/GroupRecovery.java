@@ -8,6 +8,7 @@ import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.consensus.GroupDirectory.Mark;
 import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.RaftReplica;
+import io.mpreg.engine.consensus.spi.LogEnd;
 import io.mpreg.wire.Sha256;
 import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Nothing;
@@ -38,11 +39,11 @@ public final class GroupRecovery {
 
     private record Secession(String group, String successor) {}
 
-    private static final MemberQuestion<String, RaftReplica.LogEnd> SURVEY =
+    private static final MemberQuestion<String, LogEnd> SURVEY =
             ConsensusProtocol.question(
                     FrameType.REPLICA_SURVEY,
                     BodyCodec.of(FieldTypes.TEXT),
-                    BodyCodec.of(RaftReplica.LogEnd.class));
+                    BodyCodec.of(LogEnd.class));
     private static final MemberQuestion<Secession, Nothing> SECEDE =
             ConsensusProtocol.question(
                     FrameType.REPLICA_SECEDE, BodyCodec.of(Secession.class), BodyCodec.NOTHING);
@@ -68,17 +69,17 @@ public final class GroupRecovery {
      * Returns the member whose replica has the latest log; empty if no member has one. It blocks.
      */
     public Optional<Member> best(String group) {
-        Map<Member, RaftReplica.LogEnd> ends = new LinkedHashMap<>();
+        Map<Member, LogEnd> ends = new LinkedHashMap<>();
         for (Member holder : directory.holders(group)) {
             ends.put(holder, end(holder, group));
         }
         return ends.entrySet().stream()
-                .max(Map.Entry.comparingByValue(RaftReplica.LogEnd.ORDER))
+                .max(Map.Entry.comparingByValue(LogEnd.ORDER))
                 .map(Map.Entry::getKey);
     }
 
     /** Returns the end of a member's log of a group. It blocks. */
-    public RaftReplica.LogEnd end(Member holder, String group) {
+    public LogEnd end(Member holder, String group) {
         return questions.await(questions.ask(holder, SURVEY, group));
     }
 
@@ -142,21 +143,21 @@ public final class GroupRecovery {
      * Does the same for the replica of a group that a recovery has replaced, if it may have more
      * than that has kept.
      */
-    public void importIfAhead(String group, RaftReplica.LogEnd kept) {
+    public void importIfAhead(String group, LogEnd kept) {
         replicas.of(group).ifPresent(replica -> importIfAhead(replica, group, kept));
     }
 
-    private void importIfAhead(RaftReplica replica, String group, RaftReplica.LogEnd kept) {
+    private void importIfAhead(RaftReplica replica, String group, LogEnd kept) {
         var unused =
                 replica.end()
                         .thenAccept(
                                 own -> {
-                                    if (RaftReplica.LogEnd.ORDER.compare(own, kept) > 0) {
+                                    if (LogEnd.ORDER.compare(own, kept) > 0) {
                                         LOG.log(
                                                 Logger.Level.WARNING,
                                                 "a recovery has gone on without the latest entries of replica group {0}, which this node has. Their messages and workflows are imported; consumed messages may be delivered again",
                                                 group);
-                                        var importing =
+                                        var unusedImport =
                                                 replicas.separate(
                                                         replica, IMPORT + successorOf(group));
                                     }
@@ -197,9 +198,9 @@ public final class GroupRecovery {
                                 .thenApply(done -> Nothing.VALUE));
     }
 
-    private CompletableFuture<RaftReplica.LogEnd> survey(String group) {
+    private CompletableFuture<LogEnd> survey(String group) {
         return replicas.of(group)
                 .map(RaftReplica::end)
-                .orElseGet(() -> CompletableFuture.completedFuture(new RaftReplica.LogEnd(0, 0)));
+                .orElseGet(() -> CompletableFuture.completedFuture(new LogEnd(0, 0)));
     }
 }

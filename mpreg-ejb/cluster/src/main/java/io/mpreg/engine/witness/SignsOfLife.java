@@ -76,6 +76,7 @@ final class SignsOfLife {
     private volatile String ageRow = "";
     private volatile boolean failing;
     private long count;
+    private long tookMs;
     private long pauseMs = PAUSE_MS;
 
     SignsOfLife(VoteContext context, VoteTable table, Executor loop) {
@@ -139,7 +140,11 @@ final class SignsOfLife {
 
     private void seen(String id, VoteTable.Row row) {
         long now = context.now();
-        rows.merge(id, new Seen(row, now, now, false), (before, first) -> before.next(row, now));
+        // A change since a stale reading may be old.
+        rows.merge(
+                id,
+                new Seen(row, now, now, false),
+                (before, first) -> isFresh(before) ? before.next(row, now) : first);
     }
 
     private <T> void send(Supplier<CompletableFuture<T>> statement, Consumer<T> handler) {
@@ -147,8 +152,10 @@ final class SignsOfLife {
         errand.send(
                 statement,
                 answer -> {
-                    pauseMs =
-                            Math.max(PAUSE_MS, Math.min(STALE_MS, REST * (context.now() - began)));
+                    long took = context.now() - began;
+                    // One statement that has sat out an outage does not show a slow database.
+                    pauseMs = Math.max(PAUSE_MS, Math.min(STALE_MS, REST * Math.min(took, tookMs)));
+                    tookMs = took;
                     handler.accept(answer);
                 });
     }

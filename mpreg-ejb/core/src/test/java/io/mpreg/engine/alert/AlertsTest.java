@@ -64,6 +64,21 @@ class AlertsTest {
     }
 
     @Test
+    void anAlertThatOutlastsItsFaultGivesNoRemedy() {
+        Map<String, String> missing = new HashMap<>(Map.of("b", "forget it"));
+        alerts.watchNamed(AlertType.MEMBER_MISSING, () -> missing);
+        measure(0, 0, 0);
+        assertThat(alerts.outages()).singleElement().asString().contains("10 s: forget it");
+        missing.clear();
+        measure(0);
+        assertThat(alerts.outages())
+                .singleElement()
+                .asString()
+                .contains("10 s: this is no longer seen");
+        assertThat(changes).containsExactly("warning");
+    }
+
+    @Test
     void anAlertWithALimitEndsThoughItsFaultLasts() {
         alerts.watchDuration(AlertType.MEMBER_MISSING, () -> List.of("b"), Duration.ofSeconds(12));
         measure(0, 0, 0);

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Sighting;
+import io.mpreg.engine.cluster.spi.VoteStatus;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -36,13 +37,22 @@ public record AbsentNodes(List<Sighting> sightings) {
                                                 .noneMatch(
                                                         one -> one.life() == Sighting.Life.PENDING),
                                 LONGEST_LOOK));
-        return new AbsentNodes(now.get());
+        // The partner of an outdated node runs, and waits for just such a command.
+        boolean outdated =
+                cluster.witness()
+                        .status()
+                        .of(cluster.self().node())
+                        .filter(own -> own.condition() == VoteStatus.Condition.OUTDATED)
+                        .isPresent();
+        return new AbsentNodes(
+                now.get().stream().filter(one -> !outdated || one.servesAlone()).toList());
     }
 
     /** Returns the remedy for some missing nodes if one is known to run. It does not block. */
     static Optional<String> remedyForCut(Systems systems, Collection<String> missing) {
         List<String> alive =
                 systems.cluster().stream()
+                        .filter(cluster -> !cluster.witness().status().containsANode())
                         .flatMap(cluster -> missing.stream().map(cluster.witness()::sighting))
                         .filter(Sighting::isAlive)
                         .map(Sighting::node)

@@ -19,7 +19,7 @@ public final class DatabaseCall implements AutoCloseable {
     private static final String LOCKED = "lockedRow";
 
     /**
-     * What a call does.
+     * The work of a call.
      *
      * @param receiver its class and method
      * @param description such as {@code a message of queue 'invoices'}

@@ -1,7 +1,7 @@
 package io.mpreg.engine.cluster.spi;
 
 /**
- * What a database shows of a node that is not in the view.
+ * The evidence in a database about a node that is not in the view.
  *
  * @param aloneSeconds the time for which it has served alone since this node last had its work
  * @param servesAlone whether it does so now

@@ -61,6 +61,11 @@ public record VoteStatus(List<Node> nodes) {
         return nodes.stream().filter(one -> one.node.equals(node)).findAny();
     }
 
+    /** Returns whether the vote, and not the network, keeps some nodes apart. */
+    public boolean containsANode() {
+        return nodes.stream().anyMatch(one -> one.condition.isContained());
+    }
+
     /** Returns whether another node would serve if the given one stopped now. */
     public boolean canSpare(String node) {
         return nodes.stream().anyMatch(one -> !one.node.equals(node) && one.canTakeOver());

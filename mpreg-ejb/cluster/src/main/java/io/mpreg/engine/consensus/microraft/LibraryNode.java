@@ -7,6 +7,7 @@ import io.microraft.impl.RaftNodeImpl;
 import io.microraft.model.RaftModelFactory;
 import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.log.BaseLogEntry;
+import io.mpreg.engine.consensus.spi.LogEnd;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +73,11 @@ public final class LibraryNode {
 
     public BaseLogEntry lastEntry() {
         return node.state().log().lastLogOrSnapshotEntry();
+    }
+
+    public LogEnd end() {
+        BaseLogEntry last = lastEntry();
+        return new LogEnd(last.getTerm(), last.getIndex());
     }
 
     public Collection<RaftEndpoint> remoteMembers() {

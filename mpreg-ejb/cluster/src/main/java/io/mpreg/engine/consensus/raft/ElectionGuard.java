@@ -8,7 +8,7 @@ import io.microraft.model.message.VoteRequest;
 import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.cluster.spi.Witness;
 import io.mpreg.engine.consensus.microraft.LibraryNode;
-import io.mpreg.engine.consensus.raft.RaftReplica.LogEnd;
+import io.mpreg.engine.consensus.spi.LogEnd;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,7 +58,7 @@ final class ElectionGuard {
                     message.getSender(),
                     new LogEnd(request.getLastLogTerm(), request.getLastLogIndex()));
         } else if (message instanceof PreVoteResponse) {
-            return supports(message.getSender(), LogEnd.of(node));
+            return supports(message.getSender(), node.end());
         }
         return true;
     }

@@ -1,13 +1,12 @@
 package io.mpreg.engine.consensus.raft;
 
-import io.microraft.model.log.BaseLogEntry;
 import io.mpreg.api.spi.Backoff;
 import io.mpreg.engine.consensus.log.ReplicaLog;
-import io.mpreg.engine.consensus.microraft.LibraryNode;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.Finding;
 import io.mpreg.engine.consensus.spi.GroupStatus;
+import io.mpreg.engine.consensus.spi.LogEnd;
 import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.Placement;
@@ -18,7 +17,6 @@ import io.mpreg.engine.time.DedicatedLoop;
 import io.mpreg.wire.bin.BinaryReader;
 import java.lang.System.Logger;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -284,20 +282,6 @@ public final class RaftReplica {
     public CompletableFuture<LogEnd> end() {
         return CompletableFuture.supplyAsync(
                 () -> run == null ? new LogEnd(0, 0) : run.end(), thread);
-    }
-
-    /**
-     * The last entry of a log. Of two logs, the one with the later end has all that was committed
-     * in both.
-     */
-    public record LogEnd(int term, long index) {
-        public static final Comparator<LogEnd> ORDER =
-                Comparator.comparingInt(LogEnd::term).thenComparingLong(LogEnd::index);
-
-        static LogEnd of(LibraryNode node) {
-            BaseLogEntry last = node.lastEntry();
-            return new LogEnd(last.getTerm(), last.getIndex());
-        }
     }
 
     /** Stops the replica, and returns its log as the only one of a new group. */

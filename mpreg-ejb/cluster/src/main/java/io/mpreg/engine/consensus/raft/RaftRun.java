@@ -16,6 +16,7 @@ import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.Finding;
 import io.mpreg.engine.consensus.spi.GroupStatus;
+import io.mpreg.engine.consensus.spi.LogEnd;
 import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicaId;
@@ -242,8 +243,8 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         return term.ended;
     }
 
-    RaftReplica.LogEnd end() {
-        return RaftReplica.LogEnd.of(node);
+    LogEnd end() {
+        return node.end();
     }
 
     void stay() {

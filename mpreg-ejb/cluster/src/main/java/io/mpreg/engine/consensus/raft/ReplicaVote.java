@@ -6,7 +6,7 @@ import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.cluster.spi.VoteParticipant;
 import io.mpreg.engine.consensus.microraft.LibraryNode;
-import io.mpreg.engine.consensus.raft.RaftReplica.LogEnd;
+import io.mpreg.engine.consensus.spi.LogEnd;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import java.util.Collection;
 import java.util.List;
@@ -182,8 +182,7 @@ final class ReplicaVote implements VoteParticipant {
                     return node.role() != RaftRole.LEARNER
                             && marks.stream()
                                     .map(mark -> new LogEnd((int) mark.term(), mark.index()))
-                                    .allMatch(
-                                            end -> LogEnd.ORDER.compare(LogEnd.of(node), end) >= 0);
+                                    .allMatch(end -> LogEnd.ORDER.compare(node.end(), end) >= 0);
                 });
     }
 

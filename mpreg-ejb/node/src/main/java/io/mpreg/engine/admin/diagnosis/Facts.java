@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one node knows of its cluster.
+ * One node's knowledge of its cluster.
  *
  * @param members the nodes in its view, itself included
  * @param missing the nodes that have left without an orderly stop

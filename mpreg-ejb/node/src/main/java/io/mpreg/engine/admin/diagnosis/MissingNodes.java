@@ -35,8 +35,7 @@ record MissingNodes(Facts facts) {
 
     Optional<Cause> cause() {
         // A node that is kept apart has a cause of its own, which its alert names.
-        if (facts.missing().isEmpty()
-                || facts.vote().nodes().stream().anyMatch(one -> one.condition().isContained())) {
+        if (facts.missing().isEmpty() || facts.vote().containsANode()) {
             return Optional.empty();
         }
         return Optional.of(facts.serves() ? besideMajority() : withoutMajority());

@@ -2,7 +2,7 @@ package io.mpreg.engine.queue.replica;
 
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.consensus.GroupRecovery;
-import io.mpreg.engine.consensus.raft.RaftReplica.LogEnd;
+import io.mpreg.engine.consensus.spi.LogEnd;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.DefinitionKind;

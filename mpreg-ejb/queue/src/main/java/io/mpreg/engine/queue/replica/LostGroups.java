@@ -5,7 +5,7 @@ import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.engine.cluster.spi.Quorum;
 import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.consensus.GroupRecovery;
-import io.mpreg.engine.consensus.raft.RaftReplica.LogEnd;
+import io.mpreg.engine.consensus.spi.LogEnd;
 import io.mpreg.engine.consensus.spi.LostGroup;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueHome;

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the causes in some facts. */
-public final class Diagnosis {
+public final class Causes {
 
-    private Diagnosis() {}
+    private Causes() {}
 
     /** Returns the causes, those first that others may follow from. */
     public static List<Cause> of(Facts facts) {

@@ -6,8 +6,8 @@ import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.Row;
 
-/** What a dry run says about a transaction that an operator is about to decide. */
-record TransactionRows(RestClient rest, String transaction) {
+/** The words of a dry run about a transaction that an operator is about to decide. */
+record UndecidedWork(RestClient rest, String transaction) {
 
     /** Returns a sentence on what it has prepared, from the list of branches or transactions. */
     String prepared(String list) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The causes that node {@code a} names. */
-class DiagnosisTest {
+class CausesTest {
     private static final Instant NOW = Instant.parse("2026-03-01T17:00:00Z");
 
     private final List<String> members = new ArrayList<>(List.of("a"));
@@ -30,7 +30,7 @@ class DiagnosisTest {
     private boolean serves = true;
 
     private List<Cause> causes() {
-        return Diagnosis.of(
+        return Causes.of(
                 new Facts(
                         "a",
                         NOW,
