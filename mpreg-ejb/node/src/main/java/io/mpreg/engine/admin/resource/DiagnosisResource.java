@@ -1,7 +1,7 @@
 package io.mpreg.engine.admin.resource;
 
 import io.mpreg.engine.admin.diagnosis.Cause;
-import io.mpreg.engine.admin.diagnosis.Causes;
+import io.mpreg.engine.admin.diagnosis.ClusterDiagnosis;
 import io.mpreg.engine.admin.diagnosis.Facts;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.MemberSteps;
@@ -59,7 +59,7 @@ final class DiagnosisResource {
         Facts facts = facts(in);
         return new Row()
                 .with("node", facts.self())
-                .with("causes", Causes.of(facts).stream().map(CAUSE::json).toList())
+                .with("causes", ClusterDiagnosis.of(facts).stream().map(CAUSE::json).toList())
                 .with(
                         "alive",
                         facts.missing().stream()

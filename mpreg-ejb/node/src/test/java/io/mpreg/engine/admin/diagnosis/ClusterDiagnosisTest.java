@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The causes that node {@code a} names. */
-class CausesTest {
+class ClusterDiagnosisTest {
     private static final Instant NOW = Instant.parse("2026-03-01T17:00:00Z");
 
     private final List<String> members = new ArrayList<>(List.of("a"));
@@ -30,7 +30,7 @@ class CausesTest {
     private boolean serves = true;
 
     private List<Cause> causes() {
-        return Causes.of(
+        return ClusterDiagnosis.of(
                 new Facts(
                         "a",
                         NOW,

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the causes in some facts. */
-public final class Causes {
+public final class ClusterDiagnosis {
 
-    private Causes() {}
+    private ClusterDiagnosis() {}
 
     /** Returns the causes, those first that others may follow from. */
     public static List<Cause> of(Facts facts) {
