@@ -147,6 +147,14 @@
 
   <build>
     <plugins>
+      <!-- Most later modules wait for these tests. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <forkCount>${engine.forks}</forkCount>
+        </configuration>
+      </plugin>
       <!-- The kit ships the simulated clock, disk and network of the engine's modules. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
