@@ -93,7 +93,7 @@ test("a cause leads, its symptoms fold beneath it, and the picture has the datab
   await answer("alerts?*", { items: [alert("database_away", "Its symptom"), alert("storage", "Another alert")], total: 2, unanswered: [] });
   await answer("diagnosis", {
     causes: [{ cause: "DATABASE_AWAY", summary: "a has not reached the database.", effect: MARKUP, remedy: "Start it.", explains }],
-    databases: [{ node: "a", application: "shop", product: "PostgreSQL", address: "db/shop", awayMs: 9000 }],
+    databases: [{ database: "db/shop", node: "a", application: "shop", product: "PostgreSQL", address: "db/shop", awayMs: 9000 }],
   });
   await visit("overview");
   await see("2 problems");

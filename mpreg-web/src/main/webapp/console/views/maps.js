@@ -24,12 +24,7 @@ function ring(boxes) {
 /** Returns the databases of the applications and the witness, each with the nodes that reach it or not. */
 function databasesOf({ databases = [] }, { voters = [], takeover = [] }) {
   const groups = new Map();
-  for (const one of databases) {
-    // Servers may know one database by different addresses.
-    const addresses = databases.filter(({ application }) => application === one.application).map(({ address }) => address);
-    const key = addresses.filter(Boolean).sort()[0] ?? one.application;
-    groups.set(key, [...(groups.get(key) ?? []), one]);
-  }
+  for (const one of databases) groups.set(one.database, [...(groups.get(one.database) ?? []), one]);
   const all = [...groups].map(([address, seen]) => ({
     name: seen.find(({ product }) => product)?.product ?? "Database",
     lines: [address, list([...new Set(seen.map(({ application }) => application))])],

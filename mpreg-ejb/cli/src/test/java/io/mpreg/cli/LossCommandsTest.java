@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The dry runs and refusals of the commands that can lose confirmed work. */
 class LossCommandsTest extends ScriptedNode {
     private static final String PARTNER_SERVES =
-            "{'registry':{'source':'a','absent':['b']},'groups':[],'alive':['b'],'warnings':['b is alive']}";
+            "{'registry':{'source':'a','absent':['b']},'groups':[],'refusal':'b is alive. Repair the network, or add --force','warnings':['b is alive']}";
 
     @ParameterizedTest
     @CsvSource(
@@ -27,6 +27,10 @@ class LossCommandsTest extends ScriptedNode {
                     transaction commit T1 | {'items':[{'transaction':'T1','targets':['mail']}]} | for mail
                     workflow skip W1 pay | {'state':'RUNNING'} | without pay
                     workflow cancel W1 | {} | No further step
+                    workflow verdict W1 --step pay --not-done | {} | pay
+                    queue seek s --group g --to next | {'nextOffset':9,'groups':[{'group':'g','offset':3}]} | from offset 3
+                    queue rm-group s --group g | {'nextOffset':9,'groups':[{'group':'g','lag':4}]} | 4 messages to go
+                    schedule rm nightly | {'everyMs':1000,'queue':'q'} | nightly
                     counter rm numbers | {'value':7} | up to 7
                     """)
     void aDryRunNamesTheLossAndOnlyReads(String command, String reply, String loss) {
@@ -34,7 +38,7 @@ class LossCommandsTest extends ScriptedNode {
 
         Result result = run((command + " --dry-run --yes").split(" ", -1));
 
-        assertThat(result.out()).contains(loss);
+        assertThat(result.out()).as(result.err()).contains(loss);
         assertThat(result.exit()).isZero();
         assertThat(requests).allMatch(request -> request.startsWith("GET "));
     }

@@ -9,7 +9,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +37,7 @@ public final class JdbcVoteTable implements VoteTable, AutoCloseable {
     private static final String UPDATE_NOTHING = "UPDATE MPREG_VOTE SET TURN = 0 WHERE ID = '-'";
     private static final String DELETE = "DELETE FROM MPREG_VOTE WHERE ID = ?";
 
-    /** The silence after which the driver gives up a connection, and so frees its thread. */
-    private static final Duration SILENCE = Duration.ofSeconds(30);
-
-    /** The same for a write. Each one that is given up may leave a session in the database. */
+    /** The longest silence of a write. Each one that is given up may leave a session behind. */
     private static final Duration WRITE_SILENCE = Duration.ofMinutes(10);
 
     private final WitnessErrors errors;
@@ -70,7 +66,8 @@ public final class JdbcVoteTable implements VoteTable, AutoCloseable {
                                             id,
                                             new Row(turn, holder),
                                             found.isPresent());
-                    if (limitSilence(connection, WRITE_SILENCE, VoteDurability::hasFallenBack)) {
+                    if (SqlTable.limitSilence(
+                            connection, WRITE_SILENCE, VoteDurability::hasFallenBack)) {
                         throw errors.fallenBack();
                     }
                     return committed;
@@ -90,9 +87,9 @@ public final class JdbcVoteTable implements VoteTable, AutoCloseable {
     private <T> CompletableFuture<T> submit(SqlTable.Work<T> work) {
         return kept.submit(
                 connection ->
-                        limitSilence(
+                        SqlTable.limitSilence(
                                 connection,
-                                SILENCE,
+                                SqlTable.SILENCE,
                                 same -> {
                                     checkFit(same);
                                     return work.run(same);
@@ -125,7 +122,8 @@ public final class JdbcVoteTable implements VoteTable, AutoCloseable {
             throws SQLException {
         SQLException lost;
         try {
-            if (limitSilence(connection, WRITE_SILENCE, same -> write(same, id, wanted, exists))) {
+            if (SqlTable.limitSilence(
+                    connection, WRITE_SILENCE, same -> write(same, id, wanted, exists))) {
                 return wanted;
             }
             lost = new SQLException("the row " + id + " went back during a write");
@@ -174,28 +172,6 @@ public final class JdbcVoteTable implements VoteTable, AutoCloseable {
                         ? Optional.of(new Row(rows.getLong(1), rows.getLong(2)))
                         : Optional.empty();
             }
-        }
-    }
-
-    /* The old limit is put back, because the application may get the connection next. */
-    private static <T> T limitSilence(Connection connection, Duration limit, SqlTable.Work<T> work)
-            throws SQLException {
-        OptionalInt before = swapNetworkTimeout(connection, (int) limit.toMillis());
-        try {
-            return work.run(connection);
-        } finally {
-            before.ifPresent(millis -> swapNetworkTimeout(connection, millis));
-        }
-    }
-
-    private static OptionalInt swapNetworkTimeout(Connection connection, int millis) {
-        try {
-            int before = connection.getNetworkTimeout();
-            connection.setNetworkTimeout(Runnable::run, millis);
-            return OptionalInt.of(before);
-        } catch (SQLException e) {
-            // The driver has no such limit, or the connection is broken, which a statement reports.
-            return OptionalInt.empty();
         }
     }
 

@@ -8,6 +8,8 @@ import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
+import java.time.Duration;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /**
@@ -16,6 +18,9 @@ import java.util.regex.Pattern;
  * @param columns the definitions of the columns and keys, in SQL that all databases take
  */
 public record SqlTable(String name, String columns) {
+    /** The silence after which the driver gives up a connection, and so frees its thread. */
+    public static final Duration SILENCE = Duration.ofSeconds(30);
+
     private static final Logger LOG = System.getLogger(SqlTable.class.getName());
     private static final int TIMEOUT_SECONDS = 5;
 
@@ -82,6 +87,28 @@ public record SqlTable(String name, String columns) {
         // H2 keeps a statement's timeout for the whole session, which the application gets next.
         if (!connection.getMetaData().getDatabaseProductName().equals("H2")) {
             statement.setQueryTimeout(TIMEOUT_SECONDS);
+        }
+    }
+
+    /** Runs work with a network timeout, and restores the one that the application has. */
+    public static <T> T limitSilence(Connection connection, Duration limit, Work<T> work)
+            throws SQLException {
+        OptionalInt before = swapNetworkTimeout(connection, (int) limit.toMillis());
+        try {
+            return work.run(connection);
+        } finally {
+            before.ifPresent(millis -> swapNetworkTimeout(connection, millis));
+        }
+    }
+
+    private static OptionalInt swapNetworkTimeout(Connection connection, int millis) {
+        try {
+            int before = connection.getNetworkTimeout();
+            connection.setNetworkTimeout(Runnable::run, millis);
+            return OptionalInt.of(before);
+        } catch (SQLException e) {
+            // The driver has no such limit, or the connection is broken, which a statement reports.
+            return OptionalInt.empty();
         }
     }
 

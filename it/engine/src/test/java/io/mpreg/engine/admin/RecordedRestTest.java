@@ -62,7 +62,7 @@ class RecordedRestTest extends RestFixture {
     private static final Set<String> UNRECORDED =
             Set.of(
                     "Registry.obstacle",
-                    "Recovery.alive",
+                    "Recovery.refusal",
                     "DeadLetter.topic",
                     "DeadLetter.orderingKey",
                     "Message.movingTo",

@@ -12,10 +12,12 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.engine.cluster.spi.Sighting.Life;
 import io.mpreg.engine.node.ClusterRepair;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,7 +106,9 @@ class RecoveryTest {
                 .anyMatch(text -> text.contains("repair the network to b, which is alive"))
                 .noneMatch(
                         text -> text.contains("cluster recover") || text.contains("node forget"));
-        assertThatThrownBy(loser::recover).hasMessageContaining("Repair the network");
+        assertThatThrownBy(loser::recover)
+                .hasMessage(loser.losses().absent().refusal().orElseThrow())
+                .hasMessageContaining("Repair the network");
         assertThatThrownBy(() -> loser.forget("b")).hasMessageContaining("is alive");
         assertThatThrownBy(() -> lab.repair("b").forget("a")).hasMessageContaining("is alive");
         assertThat(lab.repair("b").effectsOfForgetting("a").warnings()).hasSize(1);
@@ -113,6 +117,28 @@ class RecoveryTest {
         lab.awaitPair();
         assertAllWorkIsThere("a", "shared", "ends-alone", "open", "ended");
         assertThat(lab.database().backUp().rows().keySet()).noneMatch(id -> id.contains("/life/"));
+    }
+
+    @Test
+    void aSignOfLifeEndsWithItsNodeAndCountsOnlyWhileItCanBeRead() {
+        cutAndServeAlone();
+        Supplier<Life> ofB =
+                () -> lab.node("a").cluster().orElseThrow().witness().sighting("b").life();
+        assertThat(ofB.get()).isEqualTo(Life.ALIVE);
+
+        lab.database().away("a");
+        lab.pass(5_000);
+        lab.cutPower("b");
+        lab.pass(15_000);
+        assertThat(ofB.get()).isEqualTo(Life.UNKNOWN);
+
+        // The rows have changed since the last reading, but long ago.
+        lab.database().repair();
+        for (int second = 0; second < 30; second++) {
+            lab.pass(1_000);
+            assertThat(ofB.get()).isNotEqualTo(Life.ALIVE);
+        }
+        assertThat(ofB.get()).isEqualTo(Life.SILENT);
     }
 
     @Test

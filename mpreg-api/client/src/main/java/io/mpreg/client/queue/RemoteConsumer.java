@@ -294,10 +294,12 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
 
     @Override
     public CompletionStage<Boolean> readAhead(int deliveries) {
-        return connection.ask(
+        Request credit =
                 Request.op("credit")
                         .with("consumer", id)
-                        .with("readAhead", deliveries)
+                        .with("readAhead", Math.max(0, deliveries));
+        return connection.ask(
+                (deliveries == PAUSE ? credit.with("paused", true) : credit)
                         .onLink(connection.epoch()),
                 reply -> reply.flag("set"));
     }

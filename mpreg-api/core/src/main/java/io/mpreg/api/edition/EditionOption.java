@@ -162,6 +162,12 @@ public enum EditionOption {
     OUTBOX_TAKES_PLAIN(false, false, false, false, true),
 
     /**
+     * In a script, {@code mpreg check} leaves the alerts that a cause explains out of its line. If
+     * false, they follow the cause. A terminal never shows them there.
+     */
+    CHECK_FOLDS(false, false, false, false, true),
+
+    /**
      * A persistent name that has had no subscriber for a day becomes an orphan. If false, it
      * refuses guaranteed publications for as long as it is full.
      */

@@ -13,7 +13,7 @@ public interface DistantConsumer {
 
     /**
      * The {@link #readAhead} with which it gets nothing that its queue can keep, and gives way to a
-     * standby. A node of 0.5.0 refuses it.
+     * standby. A node of 0.5.0 only ends the read-ahead.
      *
      * @since 0.6
      */

@@ -37,10 +37,19 @@ record CheckCauses(List<Row> causes, List<Row> alerts) {
     /** Returns the causes in words, followed by the alerts that none explains. */
     String text() {
         List<Row> others = alerts.stream().filter(alert -> !isSymptom(alert)).toList();
-        return causes.stream()
-                        .flatMap(one -> Stream.of("summary", "effect", "remedy").map(one::text))
-                        .collect(Collectors.joining(" "))
+        return words()
                 + (others.isEmpty() ? "" : " Also: " + MonitorCommands.reasons(Row.of(), others));
+    }
+
+    /** Returns the causes in words, followed by the reasons of a check that knows no causes. */
+    String before(String reasons) {
+        return words() + " Alerts: " + reasons;
+    }
+
+    private String words() {
+        return causes.stream()
+                .flatMap(one -> Stream.of("summary", "effect", "remedy").map(one::text))
+                .collect(Collectors.joining(" "));
     }
 
     /** Returns the line that counts the symptoms, if there are any. */

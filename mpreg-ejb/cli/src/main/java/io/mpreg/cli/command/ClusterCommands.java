@@ -76,13 +76,8 @@ public final class ClusterCommands extends BaseCommand {
             terminal.result(plan, losses.isEmpty() ? List.of(NOTHING_LOST) : losses);
             return;
         }
-        List<String> alive = plan.texts("alive");
-        if (!alive.isEmpty() && !force) {
-            throw CommandFailure.of(
-                    ErrorCode.CONFLICT.id(),
-                    "nothing was changed, because "
-                            + String.join(", and ", plan.texts("warnings"))
-                            + ". Repair the network between the nodes. To go on without a running node, stop it first, or add --force");
+        if (!plan.text("refusal").isEmpty() && !force) {
+            throw CommandFailure.of(ErrorCode.CONFLICT.id(), plan.text("refusal"));
         }
         losses.forEach(terminal::note);
         confirmation.require(
@@ -124,7 +119,7 @@ public final class ClusterCommands extends BaseCommand {
                             + group.text("queues"));
             if (group.texts("queues").contains(WORKFLOWS)) {
                 lines.add(
-                        "The latest workflows may be missing, and others may repeat their latest steps and their onEnd.");
+                        "The latest workflows, signals and cancellations may be missing. Other workflows may repeat their latest steps and their onEnd, which an outbox's tables skip.");
             }
         }
         return lines;

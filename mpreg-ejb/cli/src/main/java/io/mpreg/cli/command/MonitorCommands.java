@@ -1,6 +1,7 @@
 package io.mpreg.cli.command;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.connection.RestClient;
 import io.mpreg.cli.terminal.CommandFailure;
@@ -264,11 +265,13 @@ public final class MonitorCommands extends BaseCommand {
         };
     }
 
-    /* The JSON keeps its message, which scripts may read. */
+    /* Scripts may read the reasons, in the JSON and in the line. */
     private int verdict(CheckState state, String reasons, CheckCauses found, String figures) {
         if (found.causes().isEmpty()) {
             return verdict(state, reasons, figures);
         }
+        boolean folds =
+                terminal.isInteractive() || terminal.edition().has(EditionOption.CHECK_FOLDS);
         terminal.result(
                 Row.of(
                         "state",
@@ -277,8 +280,10 @@ public final class MonitorCommands extends BaseCommand {
                         reasons,
                         "causes",
                         found.causes().stream().map(Row::fields).toList()),
-                statusLine(state, found.text()) + figures);
-        found.symptoms().forEach(terminal::note);
+                statusLine(state, folds ? found.text() : found.before(reasons)) + figures);
+        if (folds) {
+            found.symptoms().forEach(terminal::note);
+        }
         return state.ordinal();
     }
 

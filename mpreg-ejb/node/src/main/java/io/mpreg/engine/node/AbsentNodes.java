@@ -13,12 +13,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The evidence about nodes that a command is to give up. */
-public record AbsentNodes(List<Sighting> sightings) {
+/**
+ * The evidence about nodes that a command is to give up.
+ *
+ * @param keptApart whether the vote, and not the network, separates them from this node
+ */
+public record AbsentNodes(List<Sighting> sightings, boolean keptApart) {
 
     private static final Duration LONGEST_LOOK = Duration.ofSeconds(10);
 
-    static final AbsentNodes NONE = new AbsentNodes(List.of());
+    static final AbsentNodes NONE = new AbsentNodes(List.of(), false);
 
     /** Looks for signs of life. It blocks for some seconds if a node has only just gone. */
     static AbsentNodes look(Cluster cluster, Collection<String> nodes) {
@@ -38,14 +42,14 @@ public record AbsentNodes(List<Sighting> sightings) {
                                                         one -> one.life() == Sighting.Life.PENDING),
                                 LONGEST_LOOK));
         // The partner of an outdated node runs, and waits for just such a command.
+        VoteStatus vote = cluster.witness().status();
         boolean outdated =
-                cluster.witness()
-                        .status()
-                        .of(cluster.self().node())
+                vote.of(cluster.self().node())
                         .filter(own -> own.condition() == VoteStatus.Condition.OUTDATED)
                         .isPresent();
         return new AbsentNodes(
-                now.get().stream().filter(one -> !outdated || one.servesAlone()).toList());
+                now.get().stream().filter(one -> !outdated || one.servesAlone()).toList(),
+                vote.containsANode());
     }
 
     /** Returns the remedy for some missing nodes if one is known to run. It does not block. */
@@ -68,7 +72,7 @@ public record AbsentNodes(List<Sighting> sightings) {
     }
 
     /** Returns the nodes that are known to run. */
-    public List<String> alive() {
+    private List<String> alive() {
         return sightings.stream().filter(Sighting::isAlive).map(Sighting::node).toList();
     }
 
@@ -99,14 +103,24 @@ public record AbsentNodes(List<Sighting> sightings) {
                                 .formatted(node, one.aloneSeconds()));
     }
 
+    /** Returns the words that refuse a command; empty unless a node is known to run. */
+    public Optional<String> refusal() {
+        String remedy =
+                keptApart
+                        ? "The alert no_failover says what keeps the nodes apart"
+                        : "Repair the network between the nodes";
+        return alive().isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "nothing was changed, because %s. %s. To go on without a running node, stop it first, or add --force"
+                                .formatted(String.join(", and ", warnings()), remedy));
+    }
+
     /** Refuses a command if a node is known to run. */
-    void requireSilence(String command) {
-        if (!alive().isEmpty()) {
-            throw MpregException.of(
-                    ErrorCode.CONFLICT,
-                    "%s is refused, because %s. Repair the network between the nodes. To go on without a running node, stop it first, or add --force"
-                            .formatted(command, String.join(", and ", warnings())),
-                    Map.of("alive", alive()));
+    void requireSilence() {
+        Optional<String> refusal = refusal();
+        if (refusal.isPresent()) {
+            throw MpregException.of(ErrorCode.CONFLICT, refusal.get(), Map.of("alive", alive()));
         }
     }
 }

@@ -9,6 +9,7 @@ import io.mpreg.engine.pubsub.spi.TopicCollector;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.QueueReplicas;
 import io.mpreg.engine.registry.ClusterRegistry;
+import io.mpreg.engine.registry.spi.WorkflowRecovery;
 import io.mpreg.engine.rpc.spi.RequestMoves;
 import io.mpreg.engine.session.spi.ClusterAdministration.Forgotten;
 import java.util.ArrayList;
@@ -95,7 +96,7 @@ public final class ClusterRepair {
     public Forgotten forget(String node, boolean force) {
         AbsentNodes absent = lookFor(node);
         if (!force) {
-            absent.requireSilence("forgetting the node");
+            absent.requireSilence();
         }
         List<String> groups = replicas.groupsOn(node);
         boolean collected = collectors.map(all -> all.forget(node)).orElse(false);
@@ -157,10 +158,14 @@ public final class ClusterRepair {
     public Losses recover(boolean force) {
         Losses plan = losses();
         if (!force) {
-            plan.absent().requireSilence("the recovery");
+            plan.absent().requireSilence();
         }
         registry.recover();
         List<LostGroup> groups = replicas.lost();
+        if (groups.stream()
+                .anyMatch(group -> group.queues().contains(RequestMoves.REPLICATED_QUEUE))) {
+            registry.await(WorkflowRecovery.note(registry, cluster.clock().elapsing()));
+        }
         groups.forEach(replicas::recover);
         return new Losses(plan.registry(), groups, plan.absent());
     }

@@ -93,7 +93,7 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
                 recovered,
                 losses.registry().map(lost -> new Recovered.Registry(lost.source(), lost.absent())),
                 losses.groups().stream().map(this::listed).toList(),
-                losses.absent().alive(),
+                losses.absent().refusal().filter(any -> dryRun),
                 losses.absent().warnings());
     }
 

@@ -91,7 +91,7 @@ public final class MemberSigns implements VoteTable {
             throw new CompletionException(new SQLException("earlier calls have not returned"));
         }
         try (Connection connection = source.connect()) {
-            return work.run(connection);
+            return SqlTable.limitSilence(connection, SqlTable.SILENCE, work);
         } catch (SQLException | NamingException e) {
             throw new CompletionException(e);
         } finally {

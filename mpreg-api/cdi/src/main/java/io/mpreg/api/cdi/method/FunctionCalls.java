@@ -33,6 +33,7 @@ import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.rpc.CallScope;
+import io.mpreg.wire.rpc.EndIds;
 import io.mpreg.wire.rpc.ReportedFailure;
 import io.mpreg.wire.rpc.StepHandler;
 import io.mpreg.wire.rpc.StepTry;
@@ -241,7 +242,7 @@ final class FunctionCalls {
                             transaction.run(
                                     "mpreg.function." + name,
                                     "function '" + name + "'",
-                                    message,
+                                    EndIds.of(message, context.headers()),
                                     node.application().settings().maxRunTime(),
                                     cause -> refuse(context, cause),
                                     body));

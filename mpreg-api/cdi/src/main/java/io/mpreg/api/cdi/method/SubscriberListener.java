@@ -10,6 +10,7 @@ import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.transaction.InboxShare;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.wire.rpc.EndIds;
 import io.mpreg.wire.topic.KeptListener;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
@@ -79,7 +80,7 @@ record SubscriberListener(
                                 .run(
                                         "mpreg.durable." + name,
                                         "the persistent name '" + name + "'",
-                                        message.id(),
+                                        EndIds.of(message.id(), message.headers()),
                                         settings().maxRunTime(),
                                         cause -> seat.vacate(),
                                         () -> callAndWait(arguments(message)));

@@ -2,6 +2,8 @@ package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.wire.rpc.EndIds;
+import java.util.List;
 
 /**
  * The key of a row of the inbox.
@@ -11,7 +13,15 @@ import io.mpreg.api.queue.Delivery;
  */
 public record InboxKey(String source, String group, Ulid message) {
 
-    public static InboxKey of(Delivery<?> delivery, String group) {
-        return new InboxKey(InboxTable.source(delivery), group, delivery.messageId());
+    /** Returns the keys of a delivery, that of its message first. */
+    public static List<InboxKey> of(Delivery<?> delivery, String group) {
+        return of(
+                InboxTable.source(delivery),
+                group,
+                EndIds.of(delivery.messageId(), delivery.headers()));
+    }
+
+    public static List<InboxKey> of(String source, String group, List<Ulid> ids) {
+        return ids.stream().map(id -> new InboxKey(source, group, id)).toList();
     }
 }

@@ -17,6 +17,7 @@ import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.DistantConsumer;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.wire.rpc.EndIds;
 import io.mpreg.wire.text.LogText;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
@@ -256,7 +257,9 @@ public final class ConsumerTransaction {
             Callable<?> body)
             throws Exception {
         List<InboxKey> keys =
-                batch.deliveries().stream().map(one -> InboxKey.of(one, group)).toList();
+                batch.deliveries().stream()
+                        .flatMap(one -> InboxKey.of(one, group).stream())
+                        .toList();
         return transact(
                         work(batch.deliveries().get(0), handBack),
                         timeout,
@@ -276,19 +279,20 @@ public final class ConsumerTransaction {
      * @param receiver a name that stays the same in all instances and versions of the application,
      *     and that no queue of a consumer has
      * @param source the message's origin in alerts, such as {@code function 'bill'}
+     * @param ids those of the message, from {@link EndIds#of}
      * @return false if the work has committed earlier
      */
     public boolean run(
             String receiver,
             String source,
-            Ulid message,
+            List<Ulid> ids,
             Duration timeout,
             Consumer<String> handBack,
             Callable<?> body)
             throws Exception {
         return transact(
-                new InboxKey(receiver, transactions.application().identity(), message),
-                new Work(name, "a message of " + source, message, HandBack.ANY_TIME, handBack),
+                InboxKey.of(receiver, transactions.application().identity(), ids),
+                new Work(name, "a message of " + source, ids.get(0), HandBack.ANY_TIME, handBack),
                 timeout,
                 () -> {
                     body.call();
@@ -324,9 +328,15 @@ public final class ConsumerTransaction {
         return new StepTransaction(this, transactions, member);
     }
 
-    private boolean transact(InboxKey key, Work work, Duration timeout, Callable<Boolean> body)
+    private boolean transact(
+            List<InboxKey> keys, Work work, Duration timeout, Callable<Boolean> body)
             throws Exception {
-        return transact(work, timeout, (inbox, call) -> claim(inbox, call, key), body, key);
+        return transact(
+                work,
+                timeout,
+                (inbox, call) -> keys.stream().allMatch(key -> claim(inbox, call, key)),
+                body,
+                keys.get(0));
     }
 
     private boolean transact(

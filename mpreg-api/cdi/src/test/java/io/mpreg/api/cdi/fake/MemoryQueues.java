@@ -49,6 +49,9 @@ public final class MemoryQueues {
     /** The headers of the next deliveries. */
     public volatile Headers headers = Headers.NONE;
 
+    /** The message id of the next deliveries. */
+    public volatile Ulid messageId = ID;
+
     MemoryQueues(MemoryNode node) {
         this.node = node;
     }
@@ -111,6 +114,7 @@ public final class MemoryQueues {
         private Object body = "";
         private final long groupEpoch = epoch;
         private final Headers sentHeaders = headers;
+        private final Ulid sentId = messageId;
 
         Attempt(String queue, Payload payload) {
             this.queue = queue;
@@ -129,7 +133,7 @@ public final class MemoryQueues {
 
         @Override
         public Ulid messageId() {
-            return ID;
+            return sentId;
         }
 
         @Override

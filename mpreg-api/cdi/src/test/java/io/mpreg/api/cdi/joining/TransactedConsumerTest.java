@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.wire.rpc.EndIds;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Singleton;
@@ -114,6 +117,30 @@ class TransactedConsumerTest extends TransactionFixture {
         assertThat(deliver()).isEqualTo("ack 1");
         assertThat(server.sql("SELECT ID FROM INVOICES")).hasSize(1);
         assertThat(atNode.awaitDelivery()).isEqualTo("mail 7");
+    }
+
+    @Test
+    void aWorkflowsEndIsProcessedOnceWhicheverMessageBringsIt() throws Exception {
+        startBilling();
+        List<Long> processed = new CopyOnWriteArrayList<>();
+        List<String> runs = List.of("first", "first", "second");
+        for (int i = 0; i < runs.size(); i++) {
+            node.queues.messageId = new Ulid(1, i);
+            node.queues.headers =
+                    Headers.of(
+                            EndIds.HEADER,
+                            EndIds.header(
+                                    node.queues.messageId,
+                                    "order",
+                                    runs.get(i),
+                                    WorkflowState.SUCCEEDED));
+            assertThat(deliver(end -> processed.add(end.messageId().low()))).isEqualTo("ack 1");
+        }
+        // Somebody passes the last one on, with its headers.
+        node.queues.messageId = new Ulid(1, 9);
+        deliver(copy -> processed.add(copy.messageId().low()));
+
+        assertThat(processed).containsExactly(0L, 2L, 9L);
     }
 
     @Test

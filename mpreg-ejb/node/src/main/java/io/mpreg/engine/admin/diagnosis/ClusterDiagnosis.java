@@ -1,6 +1,7 @@
 package io.mpreg.engine.admin.diagnosis;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -8,6 +9,11 @@ import java.util.stream.Stream;
 public final class ClusterDiagnosis {
 
     private ClusterDiagnosis() {}
+
+    /** Returns the reports on each database, by its address or else by an application's name. */
+    public static Map<String, List<Facts.Database>> databases(Facts facts) {
+        return new DatabaseTrouble(facts).groups();
+    }
 
     /** Returns the causes, those first that others may follow from. */
     public static List<Cause> of(Facts facts) {

@@ -8,8 +8,8 @@ import io.mpreg.engine.admin.diagnosis.Facts.Database;
 import io.mpreg.engine.alert.AlertType;
 import io.mpreg.wire.monitor.DatabaseReport.LockWait;
 import io.mpreg.wire.monitor.DatabaseReport.Settings;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +23,7 @@ record DatabaseTrouble(Facts facts) {
     private static final int MAX_STATEMENTS = 20;
 
     /* Servers may know one database by different addresses, so each application is a group. */
-    private Collection<List<Database>> groups() {
+    Map<String, List<Database>> groups() {
         TreeMap<String, List<Database>> byApplication =
                 facts.databases().stream()
                         .collect(
@@ -36,8 +36,7 @@ record DatabaseTrouble(Facts facts) {
                                 group -> group,
                                 (one, other) ->
                                         Stream.concat(one.stream(), other.stream()).toList(),
-                                TreeMap::new))
-                .values();
+                                TreeMap::new));
     }
 
     private static String key(List<Database> ofApplication) {
@@ -61,7 +60,7 @@ record DatabaseTrouble(Facts facts) {
 
     Stream<Cause> outages() {
         List<Cause> ofApplications =
-                groups().stream()
+                groups().values().stream()
                         .filter(group -> group.stream().anyMatch(Database::isAway))
                         .map(this::outage)
                         .toList();
@@ -138,7 +137,7 @@ record DatabaseTrouble(Facts facts) {
     }
 
     Stream<Cause> locks() {
-        return groups().stream()
+        return groups().values().stream()
                 .filter(
                         group ->
                                 group.stream()

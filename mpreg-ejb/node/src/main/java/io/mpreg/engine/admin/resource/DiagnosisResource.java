@@ -66,11 +66,19 @@ final class DiagnosisResource {
                                 .filter(Sighting::isAlive)
                                 .map(Sighting::node)
                                 .toList())
-                .with("databases", facts.databases().stream().map(DiagnosisResource::row).toList());
+                .with(
+                        "databases",
+                        ClusterDiagnosis.databases(facts).entrySet().stream()
+                                .flatMap(
+                                        all ->
+                                                all.getValue().stream()
+                                                        .map(one -> row(all.getKey(), one)))
+                                .toList());
     }
 
-    private static Row row(Facts.Database one) {
+    private static Row row(String database, Facts.Database one) {
         return new Row()
+                .with("database", database)
                 .with("node", one.node())
                 .with("application", one.application())
                 .with("product", one.report().product())

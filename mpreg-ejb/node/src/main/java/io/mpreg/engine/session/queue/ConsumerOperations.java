@@ -147,20 +147,17 @@ public final class ConsumerOperations {
      */
     public void readAhead(Fields fields, PendingReply answer) {
         int deliveries = fields.integer("readAhead");
-        if (deliveries < DistantConsumer.PAUSE || deliveries > ConsumerSpec.MAX_PREFETCH) {
+        if (deliveries < 0 || deliveries > ConsumerSpec.MAX_PREFETCH) {
             throw fields.invalid(
                     "readAhead",
-                    "it is "
-                            + deliveries
-                            + ", should be 0 to "
-                            + ConsumerSpec.MAX_PREFETCH
-                            + ", or -1 for a pause");
+                    "it is " + deliveries + ", should be 0 to " + ConsumerSpec.MAX_PREFETCH);
         }
         if (fields.has("n") || !fields.has("consumer")) {
             throw fields.invalid("readAhead", "it is for a consumer, and takes the place of n");
         }
         answer.okWhenDone(
-                feed(fields.text("consumer")).readAhead(deliveries),
+                feed(fields.text("consumer"))
+                        .readAhead(fields.flag("paused") ? DistantConsumer.PAUSE : deliveries),
                 set -> new Object[] {"set", set});
     }
 

@@ -45,14 +45,14 @@ public interface ClusterAdministration {
      * The parts of the cluster that had lost their majority.
      *
      * @param recovered false if there are none, or in a dry run
-     * @param alive the absent nodes that are known to run, for which a recovery is refused
+     * @param refusal the reason why it needs force
      * @param warnings what a database shows of the absent nodes
      */
     record Recovered(
             boolean recovered,
             Optional<Registry> registry,
             List<Group> groups,
-            List<String> alive,
+            Optional<String> refusal,
             List<String> warnings) {
 
         /** The node with the best copy of the registry, and the voters that are away. */

@@ -79,10 +79,7 @@ public final class ClusterForms {
             Operation.of(
                     "cluster.recover",
                     Form.of(Recover.class),
-                    Form.builder(Recovered.class)
-                            .omitPreset("alive")
-                            .omitPreset("warnings")
-                            .build());
+                    Form.builder(Recovered.class).omitPreset("warnings").build());
 
     private ClusterForms() {}
 }

@@ -4,6 +4,8 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.queue.QueueLeaders;
+import io.mpreg.engine.registry.spi.Registry;
+import io.mpreg.engine.registry.spi.WorkflowRecovery;
 import io.mpreg.engine.rpc.durable.CallQueue;
 import io.mpreg.engine.rpc.durable.CallServices;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
@@ -33,12 +35,15 @@ final class CallKeeper {
     private final CallQueue queue;
     private volatile String obstacle = "";
     private volatile boolean closed;
+    private volatile @Nullable Registry registry;
 
     CallKeeper(Cluster cluster, QueueLeaders leaders, CallServices services) {
         this.cluster = cluster;
         this.leaders = leaders;
         this.services = services;
-        this.queue = CallQueue.replicated(services, this::millis, cluster.questions()::await);
+        this.queue =
+                CallQueue.replicated(
+                        services, this::millis, this::recoveredAt, cluster.questions()::await);
         leaders.watch(this::changed);
     }
 
@@ -74,6 +79,15 @@ final class CallKeeper {
     /** Returns the time of the cluster, on which nodes with different wall clocks agree. */
     long millis() {
         return cluster.clock().elapsing();
+    }
+
+    void follow(Registry notes) {
+        registry = notes;
+    }
+
+    private long recoveredAt() {
+        Registry notes = registry;
+        return notes == null ? 0 : WorkflowRecovery.last(notes);
     }
 
     private boolean isCurrent(Term one) {

@@ -138,6 +138,7 @@ public final class ClusterRpc {
     public void markIn(Registry registry) {
         submissions.ids().mark.storeIn(registry);
         reviews.follow(registry);
+        replicated.keeper.follow(registry);
     }
 
     public ClusterListing listing() {

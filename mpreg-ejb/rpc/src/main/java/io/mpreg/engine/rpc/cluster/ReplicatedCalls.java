@@ -76,7 +76,7 @@ final class ReplicatedCalls implements CallStore {
     private final RpcHost host;
 
     private final Executor storing;
-    private final CallKeeper keeper;
+    final CallKeeper keeper;
 
     private final Set<Asking<?, ?>> open = ConcurrentHashMap.newKeySet();
 

@@ -25,7 +25,7 @@ public final class CallQueue {
     public static final String OWN = RequestMoves.QUEUE;
 
     /** The queue of the replicated requests of all nodes. */
-    public static final String REPLICATED = "mpreg.rpc.replicated.calls";
+    public static final String REPLICATED = RequestMoves.REPLICATED_QUEUE;
 
     private static final int PAGE = 256;
     private static final long PAGE_BYTES = 4 << 20;
@@ -35,6 +35,9 @@ public final class CallQueue {
 
     /** The clock by which requests age, in milliseconds. */
     final LongSupplier clock;
+
+    /** The time of its last recovery without a majority; 0 if there was none. */
+    final LongSupplier recoveredAt;
 
     /** The queue in which released versions have kept the results. */
     private final String formerResults;
@@ -46,7 +49,9 @@ public final class CallQueue {
             String name,
             String formerResults,
             LongSupplier clock,
+            LongSupplier recoveredAt,
             Consumer<CompletableFuture<?>> await) {
+        this.recoveredAt = recoveredAt;
         this.services = services;
         this.name = name;
         this.formerResults = formerResults;
@@ -60,6 +65,7 @@ public final class CallQueue {
                 OWN,
                 "mpreg.rpc.results",
                 services.host().platform().clock()::millis,
+                () -> 0,
                 Futures::join);
     }
 
@@ -69,8 +75,12 @@ public final class CallQueue {
      * @param await waits for a future that depends on other nodes
      */
     public static CallQueue replicated(
-            CallServices services, LongSupplier clock, Consumer<CompletableFuture<?>> await) {
-        return new CallQueue(services, REPLICATED, "mpreg.rpc.replicated.results", clock, await);
+            CallServices services,
+            LongSupplier clock,
+            LongSupplier recoveredAt,
+            Consumer<CompletableFuture<?>> await) {
+        return new CallQueue(
+                services, REPLICATED, "mpreg.rpc.replicated.results", clock, recoveredAt, await);
     }
 
     private QueueSpec.Builder spec() {

@@ -115,7 +115,7 @@ public final class QueuedCalls implements CallStore {
     /** Reads the queue and resumes its requests; it blocks. After a failure it may be repeated. */
     public void open() {
         Workflows reading = opening();
-        reading.open(queue::drainFormerResults);
+        reading.open(queue::drainFormerResults, queue.recoveredAt.getAsLong());
         workflows = reading;
         if (closed) {
             reading.close();

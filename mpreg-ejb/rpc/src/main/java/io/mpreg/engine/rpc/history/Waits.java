@@ -216,10 +216,12 @@ public final class Waits {
 
     /** Returns the earliest time of a command's first try; {@link #NEVER} while it is unknown. */
     public long startAt(CommandPlan command) {
-        if (!isReached(command)) {
-            return NEVER;
-        }
-        long ready = reachedAt(command);
+        return isReached(command) ? startAt(command, reachedAt(command)) : NEVER;
+    }
+
+    /** Returns the same for a command whose dependencies succeed at a given time. */
+    public long startAt(CommandPlan command, long reached) {
+        long ready = reached;
         for (int event : command.events()) {
             long closed = closedAt(event);
             if (closed == NEVER) {

@@ -14,6 +14,9 @@ public interface RequestMoves {
     /** The queue of a node's own requests. */
     String QUEUE = "mpreg.rpc.calls";
 
+    /** The queue of the replicated requests of all nodes. */
+    String REPLICATED_QUEUE = "mpreg.rpc.replicated.calls";
+
     /**
      * Returns whether a node had open requests when this one last heard of it; empty if it never
      * has.

@@ -15,6 +15,7 @@ import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.time.MessageSeries;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.name.NameGrammar;
+import io.mpreg.wire.rpc.EndIds;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Map;
@@ -107,6 +108,8 @@ public final class EndSender {
                                 call.requestId(),
                                 EndTarget.STATE,
                                 state.name(),
+                                EndIds.HEADER,
+                                EndIds.header(id, call.requestId(), call.run(), state),
                                 Headers.CORRELATION_ID,
                                 call.correlationId()));
         return target.queue().isPresent()

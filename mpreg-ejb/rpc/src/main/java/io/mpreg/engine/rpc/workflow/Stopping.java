@@ -9,6 +9,7 @@ import io.mpreg.engine.rpc.history.StepState;
 import io.mpreg.engine.rpc.history.Waits;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,7 @@ final class Stopping {
     private final FactWriter writer;
     private final Calls calls;
     private final Starts starts;
+    private final UnrecordedSteps unrecorded;
 
     /** The write of the stop; null unless this activation has begun it. */
     private @Nullable CompletableFuture<Boolean> write;
@@ -37,7 +39,9 @@ final class Stopping {
             Waits waits,
             FactWriter writer,
             Calls calls,
-            Starts starts) {
+            Starts starts,
+            UnrecordedSteps unrecorded) {
+        this.unrecorded = unrecorded;
         this.starts = starts;
 
         this.resident = resident;
@@ -62,10 +66,13 @@ final class Stopping {
             return false;
         }
         Fact.Pause pause = history.pause(command.index());
-        long gapUntil = Math.max(resident.uncertainUntil, history.starts.gapUntil());
+        long gapUntil =
+                Math.max(
+                        unrecorded.until(),
+                        Math.max(resident.uncertainUntil, history.starts.gapUntil()));
         return starts.isInherited(command.index())
                 || (pause == null
-                        ? waits.startAt(command) <= gapUntil
+                        ? waits.startAt(command) <= gapUntil || unrecorded.staysInDoubt(command)
                         : pause.doubt() || pause.until() <= gapUntil);
     }
 
@@ -140,12 +147,16 @@ final class Stopping {
         calls.dropSearching();
         List<Integer> unsettled = new ArrayList<>();
         List<Integer> interrupted = new ArrayList<>();
+        BitSet lost = unrecorded.find(this::isInDoubt);
         for (CommandPlan command : history.graph.commands()) {
             int index = command.index();
             if (history.outcome(index) != null) {
                 continue;
             }
-            boolean mayHaveRun = calls.isRunning(index) || isInDoubt(command);
+            boolean mayHaveRun =
+                    calls.isRunning(index)
+                            || isInDoubt(command)
+                            || (lost.get(index) && History.mayHaveEffect(command));
             boolean settled = history.onPurpose || history.isUndoable(index);
             if ((settled || history.awaitsLateValue(command))
                     && (mayHaveRun || writer.concerns(index))) {

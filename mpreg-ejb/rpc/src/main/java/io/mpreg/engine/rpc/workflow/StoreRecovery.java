@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.rpc.archive.ArchiveBlock;
 import io.mpreg.engine.rpc.history.Fact;
@@ -131,6 +132,16 @@ final class StoreRecovery {
 
     private void add(FactRecord record, long ref, int size) {
         if (record.fact() instanceof Fact.End end) {
+            results.find(record.requestId())
+                    .filter(
+                            other ->
+                                    other.since() == record.since() && other.state() != end.state())
+                    .ifPresent(
+                            other ->
+                                    warn(
+                                            other.id(),
+                                            "has ended as %s and as %s, on both sides of a recovery. The second result stays; check the effects of its steps"
+                                                    .formatted(other.state(), end.state())));
             store.services.unknown().add(record.requestId(), end);
             results.add(record.requestId(), record.since(), end, ref, size);
         } else if (record.fact() instanceof Fact.Departure) {
@@ -144,6 +155,44 @@ final class StoreRecovery {
                             resident -> resident.addFact(ref),
                             () -> ahead.computeIfAbsent(key, any -> new ArrayList<>()).add(ref));
         }
+    }
+
+    /**
+     * Warns if an ended request has calls that its result lacks. An import has then brought the
+     * records of another course.
+     */
+    void compare(WorkflowHandle resident, Fact.End end) {
+        List<WorkflowStatus.Step> steps = end.steps();
+        List<String> lacking = new ArrayList<>();
+        for (long ref : resident.facts()) {
+            if (store.fact(ref).fact() instanceof Fact.Outcome outcome
+                    && outcome.succeeded()
+                    && !outcome.isOmitted()) {
+                if (outcome.call() >= steps.size()) {
+                    if (end.state() == WorkflowState.SUCCEEDED && !steps.isEmpty()) {
+                        lacking.add("a compensation");
+                    }
+                } else if (steps.get(outcome.call()).call().state()
+                        != WorkflowStatus.CallState.SUCCEEDED) {
+                    lacking.add("step '" + steps.get(outcome.call()).name() + "'");
+                }
+            }
+        }
+        if (!lacking.isEmpty()) {
+            warn(
+                    resident.id,
+                    "has ended as %s on one side of a recovery, while the other has done %s. Nothing undoes or repeats that; check its effects"
+                            .formatted(end.state(), String.join(", ", lacking)));
+        }
+    }
+
+    /* Each of these needs a person, so none is left out for the rate of warnings. */
+    private static void warn(String id, String text) {
+        LOG.log(
+                Logger.Level.WARNING,
+                "workflow ''{0}'' {1}",
+                LogText.of(id),
+                LogText.message(text));
     }
 
     /**

@@ -138,7 +138,15 @@ final class Workflow implements WorkflowView.Present {
         this.view = new WorkflowView(history, waits, this);
         this.starts =
                 new Starts(store.services, activation, resident, call, history, writer, calls);
-        this.stopping = new Stopping(resident, history, waits, writer, calls, starts);
+        this.stopping =
+                new Stopping(
+                        resident,
+                        history,
+                        waits,
+                        writer,
+                        calls,
+                        starts,
+                        new UnrecordedSteps(history, waits, store.recoveredAt - resident.shift));
     }
 
     /** Does all that is due, and returns the time at which more will be. */

@@ -35,6 +35,9 @@ final class WorkflowStore {
     final RecordQueue records;
     final IdGuard guard;
 
+    /** The time until which absent nodes may have made calls of which it has no record, or 0. */
+    volatile long recoveredAt;
+
     private final LongSupplier clock;
 
     // Guarded by itself.

@@ -160,8 +160,13 @@ public final class Workflows {
         return queries;
     }
 
-    /** Reads the store and resumes its requests; it blocks. After a failure it may be repeated. */
-    public void open(ReleasedResults released) {
+    /**
+     * Reads the store and resumes its requests; it blocks. After a failure it may be repeated.
+     *
+     * @param recoveredAt the time of its last recovery without a majority; 0 if there was none
+     */
+    public void open(ReleasedResults released, long recoveredAt) {
+        store.recoveredAt = recoveredAt;
         StoreRecovery reading = recovery == null ? new StoreRecovery(store, results) : recovery;
         recovery = reading;
         Collection<WorkflowHandle> found = reading.read();
@@ -174,6 +179,7 @@ public final class Workflows {
                             .flatMap(results::read);
             if (result.isPresent() && result.get().fact() instanceof Fact.End end) {
                 ended.put(resident, end);
+                reading.compare(resident, end);
             }
         }
         recovery = null;

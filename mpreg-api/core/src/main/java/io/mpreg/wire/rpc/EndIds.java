@@ -1,0 +1,46 @@
+package io.mpreg.wire.rpc;
+
+import io.mpreg.api.Headers;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.wire.Sha256;
+import io.mpreg.wire.json.Json;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * The id of a workflow's end, by which an inbox recognises a second message for {@code onEnd}. A
+ * workflow ends twice if a recovery or a restore has lacked its first end, and each of those
+ * messages has an id of its own.
+ */
+public final class EndIds {
+
+    /** The header with the message's id and that of the end, so that a copy of it means nothing. */
+    public static final String HEADER = "mpreg.end";
+
+    private EndIds() {}
+
+    /**
+     * Returns the header's value.
+     *
+     * @param run the id of the workflow's start
+     */
+    public static String header(Ulid message, String workflow, String run, WorkflowState state) {
+        ByteBuffer digest =
+                ByteBuffer.wrap(
+                        Sha256.digest().digest(Json.write(List.of(workflow, run, state.name()))));
+        return message + "/" + new Ulid(digest.getLong(), digest.getLong());
+    }
+
+    /** Returns the id of a message, followed by that of the end that it announces, if any. */
+    public static List<Ulid> of(Ulid message, Headers headers) {
+        String value = headers.values().get(HEADER);
+        if (value == null || !value.startsWith(message + "/")) {
+            return List.of(message);
+        }
+        String end = value.substring(Ulid.LENGTH + 1);
+        return Ulid.isValid(end) && !Ulid.parse(end).equals(message)
+                ? List.of(message, Ulid.parse(end))
+                : List.of(message);
+    }
+}
