@@ -1,7 +1,9 @@
 package io.mpreg.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Base64;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +53,25 @@ class LossCommandsTest extends ScriptedNode {
         assertThat(run("queue", "discard", "q", "--dry-run", "--yes").exit()).isZero();
 
         assertThat(requests).singleElement().asString().contains("\"dryRun\":true");
+    }
+
+    @Test
+    void aDryRunOfAShorterRetentionAsksForTheDifferenceOfAllSettings() {
+        replies.add("{'settings':{'maxRetries':3,'retainMs':9000}}");
+        replies.add(
+                "{'changes':[{'action':'CHANGE','kind':'queue','name':'s','loss':'old ones are lost'}]}");
+
+        Result result = run("queue", "configure", "s", "retainMs=1000", "--dry-run");
+
+        String file = "{\"queues\":{\"s\":{\"maxRetries\":3,\"retainMs\":1000}}}";
+        assertThat(result.out()).contains("old ones are lost");
+        assertThat(requests)
+                .hasSize(2)
+                .last()
+                .asString()
+                .contains(
+                        "/definitions/diff",
+                        Base64.getEncoder().encodeToString(file.getBytes(UTF_8)));
     }
 
     @Test

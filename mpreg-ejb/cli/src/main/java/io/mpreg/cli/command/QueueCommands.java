@@ -171,11 +171,20 @@ public final class QueueCommands extends BaseCommand {
                             paramLabel = "SETTING=VALUE",
                             description = SETTINGS)
                     Map<String, String> settings,
+            @Option(names = "--dry-run", description = "Only says what would change and be lost.")
+                    boolean dryRun,
             @Mixin Confirmation confirmation,
             @Mixin Patience patience)
             throws InterruptedException {
         String path = path("queues", queue);
         Row change = body(settings);
+        if (dryRun) {
+            Map<Object, Object> all =
+                    new LinkedHashMap<>(rest().get(path).row("settings").fields());
+            all.putAll(change.fields());
+            DefinitionsCommands.preview(rest(), terminal, Row.of("queues", Map.of(queue, all)));
+            return;
+        }
         String asked = change.text("replicas");
         int replicas = asked.matches("\\d") ? Integer.parseInt(asked) : 0;
         if (replicas > 0 && replicas < rest().get(path).row("settings").number("replicas")) {

@@ -206,6 +206,12 @@ final class NodeAlerts implements AutoCloseable {
                         + " have no consumer; start one, or run 'mpreg queue rm-group'";
     }
 
+    /* Its receiver may be on the other side of a cut. */
+    private String remedyForUnread(String queue) {
+        return AbsentNodes.remedyForCut(systems, systems.queries().missingMembers())
+                .orElse("start its receiver, or run 'mpreg queue rm " + queue + "'");
+    }
+
     private String remedy(ReplicaGroup group) {
         Optional<String> cut =
                 AbsentNodes.remedyForCut(
@@ -295,9 +301,7 @@ final class NodeAlerts implements AutoCloseable {
                                 AlertType.QUEUE_AGE,
                                 name,
                                 waited,
-                                "nobody reads it; start its receiver, or run 'mpreg queue rm "
-                                        + name
-                                        + "'");
+                                "nobody reads it; " + remedyForUnread(name));
                     } else if (!QueueKind.of(name).isReserved()
                             || systems.queues().isHalfFullName(name)) {
                         readings.add(AlertType.QUEUE_AGE, name, waited, whyWaiting(name, queue));
