@@ -225,6 +225,17 @@ class RestPairTest extends RestFixture {
     }
 
     @Test
+    void aNodeThatNobodyHasProbedStaysReadyToo() {
+        formPair();
+        nodes.leave("b");
+        launch("b");
+        pass(20_000);
+        nodes.database().away("b");
+        pass(10_000);
+        assertThat(nodes.node("b").whyNotReady()).isEmpty();
+    }
+
+    @Test
     void aPartnerThatNeverCatchesUpHoldsNoStopForGood() {
         formPair();
         nodes.leave("b");

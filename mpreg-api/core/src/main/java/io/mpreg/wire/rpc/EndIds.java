@@ -28,8 +28,19 @@ public final class EndIds {
     public static String header(Ulid message, String workflow, String run, WorkflowState state) {
         ByteBuffer digest =
                 ByteBuffer.wrap(
-                        Sha256.digest().digest(Json.write(List.of(workflow, run, state.name()))));
+                        Sha256.digest()
+                                .digest(Json.write(List.of(workflow, run, effect(state).name()))));
         return message + "/" + new Ulid(digest.getLong(), digest.getLong());
+    }
+
+    /** Returns whether two ends of one workflow contradict each other. */
+    public static boolean differ(WorkflowState one, WorkflowState other) {
+        return effect(one) != effect(other);
+    }
+
+    /* The side that lacks a cancellation only finds that the steps are undone. */
+    private static WorkflowState effect(WorkflowState state) {
+        return state == WorkflowState.CANCELLED ? WorkflowState.COMPENSATED : state;
     }
 
     /** Returns the id of a message, followed by that of the end that it announces, if any. */

@@ -14,9 +14,16 @@ import java.util.List;
  * @param maxValueBytes the size of the largest value that the node can take and store
  * @param foreign whether the workflow is in another cluster, so that the provider cannot learn of
  *     its end
+ * @param unless the compensations that lost nodes may have made. If one has a row, the step must be
+ *     refused
  */
 public record StepTry(
-        String run, Purpose purpose, List<String> repeated, long maxValueBytes, boolean foreign) {
+        String run,
+        Purpose purpose,
+        List<String> repeated,
+        long maxValueBytes,
+        boolean foreign,
+        List<Undo> unless) {
 
     /** The type of the refusal which says that a step has had no effect, and never will. */
     public static final String NOT_DONE = CommandOutcome.Error.NOT_DONE;
@@ -25,7 +32,11 @@ public record StepTry(
     public static final String UNKNOWN = "mpreg.UnknownOutcome";
 
     /** The form in the protocol. */
-    public static final Form<StepTry> FORM = Form.of(StepTry.class);
+    public static final Form<StepTry> FORM =
+            Form.builder(StepTry.class).omitPreset("unless").build();
+
+    /** A compensation, by the parts of its row's key. */
+    public record Undo(String command, String function) {}
 
     /** The work that a try asks for. */
     public enum Purpose {
@@ -41,11 +52,12 @@ public record StepTry(
 
     public StepTry {
         repeated = List.copyOf(repeated);
+        unless = List.copyOf(unless);
     }
 
     /** Creates the terms for a provider in the workflow's cluster. */
     public StepTry(String run, Purpose purpose, List<String> repeated, long maxValueBytes) {
-        this(run, purpose, repeated, maxValueBytes, false);
+        this(run, purpose, repeated, maxValueBytes, false, List.of());
     }
 
     /** Returns the terms of {@link Purpose#INQUIRE}. */
@@ -78,11 +90,11 @@ public record StepTry(
 
     /** Returns these terms with a further limit of the value. */
     public StepTry limitedTo(long bytes) {
-        return new StepTry(run, purpose, repeated, Math.min(bytes, maxValueBytes), foreign);
+        return new StepTry(run, purpose, repeated, Math.min(bytes, maxValueBytes), foreign, unless);
     }
 
     /** Returns these terms as they arrive in another cluster. */
     public StepTry asForeign() {
-        return new StepTry(run, purpose, repeated, maxValueBytes, true);
+        return new StepTry(run, purpose, repeated, maxValueBytes, true, unless);
     }
 }

@@ -119,7 +119,7 @@ public final class ClusterCommands extends BaseCommand {
                             + group.text("queues"));
             if (group.texts("queues").contains(WORKFLOWS)) {
                 lines.add(
-                        "The latest workflows, signals and cancellations may be missing. Other workflows may repeat their latest steps and their onEnd, which an outbox's tables skip.");
+                        "The latest workflows, signals and cancellations may be missing. Other workflows may repeat their latest steps and their onEnd, which an outbox's tables skip. One that is cancelled or past its deadline may wait for a verdict.");
             }
         }
         return lines;

@@ -71,8 +71,9 @@ final class DatabaseNeeds {
     }
 
     private static String remedy(String product) {
-        return product.equals("PostgreSQL")
-                ? "Set tcp_keepalives_idle=10, tcp_keepalives_interval=5, tcp_keepalives_count=3 and tcp_user_timeout=25000 in postgresql.conf, and reload it"
-                : "Set tcp_keepalive_time=10, tcp_keepalive_interval=5 and tcp_keepalive_probes=3 in its configuration, and restart it";
+        return (product.equals("PostgreSQL")
+                        ? "Set tcp_keepalives_idle=10, tcp_keepalives_interval=5, tcp_keepalives_count=3 and tcp_user_timeout=25000 in postgresql.conf, and reload it"
+                        : "Set tcp_keepalive_time=10, tcp_keepalive_interval=5 and tcp_keepalive_probes=3 in its configuration, and restart it")
+                + "; MPREG notices that within a minute";
     }
 }

@@ -105,6 +105,10 @@ public final class LocalNode implements MpregNode, AutoCloseable {
                         systems.memory(),
                         this::sessionClient);
         this.restart = new PairRestart(systems);
+        // The wait must end although nobody probes, or a later fault would look like it.
+        systems.cluster()
+                .ifPresent(
+                        one -> one.workers().repeat(Duration.ofSeconds(1), restart::hasReturned));
         this.departure = new NodeDeparture(systems, sessions, restart);
         SystemMetrics.register(systems, sessions);
         ClusterWatch.register(systems, settings.monitor().alerts().forgetMembers());

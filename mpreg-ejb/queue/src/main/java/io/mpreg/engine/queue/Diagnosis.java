@@ -167,6 +167,10 @@ public record Diagnosis(
                     settings.isStream()
                             ? "release it, or seek beyond it"
                             : (editable ? "edit, " : "reject, ") + "release or remove it";
+            if (holder.attempts() == 0 && !settings.isStream()) {
+                // Nothing speaks against the message, which may wait for a lock in the database.
+                remedy = "see 'mpreg check' for a cause, or release it";
+            }
             return found(Reason.KEY_FAILING, group)
                     .at(message)
                     .says(

@@ -117,9 +117,11 @@ final class StepCalls {
         if (!transaction.applies()) {
             return method.call();
         }
+        StepKey key = StepKey.of(context, terms);
+        transaction.refuseAfter(StepKey.ofUndos(context, terms), key, handBack);
         StepOutcome outcome =
                 transaction.run(
-                        StepKey.of(context, terms),
+                        key,
                         terms,
                         application.settings().maxRunTime(),
                         handBack,

@@ -19,13 +19,24 @@ public record StepKey(String id, String workflow, boolean foreign) {
 
     /** Returns the key of a try. It has the caller, because users choose the other parts. */
     public static StepKey of(RpcContext call, StepTry terms) {
+        return of(call, terms, call.command(), call.function());
+    }
+
+    /** Returns the keys of the compensations that would forbid a try. */
+    public static List<StepKey> ofUndos(RpcContext call, StepTry terms) {
+        return terms.unless().stream()
+                .map(undo -> of(call, terms, undo.command(), undo.function()))
+                .toList();
+    }
+
+    private static StepKey of(RpcContext call, StepTry terms, String command, String function) {
         List<String> parts =
                 List.of(
                         call.principal().orElse(""),
                         call.requestId(),
                         terms.run(),
-                        call.command(),
-                        call.function());
+                        command,
+                        function);
         return new StepKey(
                 Sha256.hex(BinaryWriter.record(out -> out.texts(parts))),
                 call.requestId(),

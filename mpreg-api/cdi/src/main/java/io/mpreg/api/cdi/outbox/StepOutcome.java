@@ -20,6 +20,14 @@ public record StepOutcome(Payload value, Optional<FunctionFailure> refusal) {
                             "the step was settled as not done",
                             List.of(StepTry.NOT_DONE)));
 
+    /** The outcome of a step whose workflow has lost the records of its own undoing. */
+    public static final StepOutcome UNDONE =
+            of(
+                    new FunctionFailure(
+                            FunctionFailure.Kind.REFUSAL,
+                            "a node that was lost in a recovery had begun to undo the workflow",
+                            List.of(StepTry.NOT_DONE)));
+
     private static final int MAX_MESSAGE = 4_000;
 
     public static StepOutcome of(Payload value) {

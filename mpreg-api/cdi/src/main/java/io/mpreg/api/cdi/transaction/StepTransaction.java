@@ -87,6 +87,25 @@ public final class StepTransaction {
                 : around.watched(work(key, handBack), call -> run(call, key, terms, timeout, body));
     }
 
+    /** Stores the refusal of a step without an outcome, if one of some compensations has a row. */
+    public void refuseAfter(List<StepKey> undos, StepKey key, Consumer<String> handBack)
+            throws Exception {
+        if (undos.isEmpty() || !keepsRows()) {
+            return;
+        }
+        around.watched(
+                work(key, handBack),
+                call -> {
+                    for (StepKey undo : undos) {
+                        if (inquire(call, undo, false).isPresent()) {
+                            settle(call, key, StepOutcome.UNDONE);
+                            return true;
+                        }
+                    }
+                    return false;
+                });
+    }
+
     private Work work(StepKey key, Consumer<String> handBack) {
         return new Work(
                 DefinitionErrors.name(member),

@@ -19,6 +19,8 @@ record MissingNodes(Facts facts) {
     private static final String WAITS =
             "Its queues, workflows and locks wait; sends into an outbox still commit.";
 
+    private static final String NO_SIGN = ", and the database shows no sign of life now.";
+
     /** Returns whether this side has lost both its majority and the databases. */
     boolean isIsolated() {
         return !facts.missing().isEmpty()
@@ -76,7 +78,7 @@ record MissingNodes(Facts facts) {
                     subject(others, "has", "have")
                             + " been silent"
                             + since()
-                            + (silent ? ", also towards the database." : "."));
+                            + (silent ? NO_SIGN : "."));
             remedy.add(
                     "Start "
                             + names(others)
@@ -143,10 +145,7 @@ record MissingNodes(Facts facts) {
         }
         if (missing(one -> one.life() == Life.SILENT).equals(all)) {
             return withoutMajority(
-                    subject(all, "has", "have")
-                            + " been silent"
-                            + since()
-                            + ", also towards the database.",
+                    subject(all, "has", "have") + " been silent" + since() + servedAlone(),
                     effect,
                     "Start " + names(all) + ", or repair the network." + lastResort());
         }
@@ -154,6 +153,17 @@ record MissingNodes(Facts facts) {
                 "%s not reached %s%s.".formatted(here, names(all), since()),
                 effect + " The other side may be serving.",
                 "Look at " + names(all) + ", and repair the network, or start what is down.");
+    }
+
+    private String servedAlone() {
+        return facts.missing().stream()
+                .filter(one -> one.aloneSeconds() > 0)
+                .map(
+                        one ->
+                                ". It served alone for %s s, which only its disk has, and is now silent towards the database too."
+                                        .formatted(one.aloneSeconds()))
+                .findAny()
+                .orElse(NO_SIGN);
     }
 
     private String lastResort() {

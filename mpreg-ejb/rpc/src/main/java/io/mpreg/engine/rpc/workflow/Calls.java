@@ -281,7 +281,11 @@ final class Calls {
                         ? List.of()
                         : RetryRules.repeatedRefusals(
                                 plan.command(), history.tries(plan.index()).failures()),
-                store.records.maxBytes() - Verdicts.FACT_BYTES);
+                store.records.maxBytes() - Verdicts.FACT_BYTES,
+                false,
+                from == StepState.UNDOING
+                        ? List.of()
+                        : store.unrecorded(resident, history, waits).compensations());
     }
 
     /**

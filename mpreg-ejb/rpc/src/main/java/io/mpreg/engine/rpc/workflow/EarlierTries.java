@@ -49,11 +49,15 @@ record EarlierTries(
         }
         if (history.onPurpose
                 && (history.pause(plan.index()) == null
-                        ? !resident.submittedHere
+                        ? mayHaveBegunUndoing()
                         : !hasAnswered(plan))) {
             late.add(plan);
         }
         return late;
+    }
+
+    private boolean mayHaveBegunUndoing() {
+        return !resident.submittedHere && !(resident.stoppedHere && gapUntil() == 0);
     }
 
     private long gapUntil() {

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
@@ -9,7 +10,6 @@ import io.mpreg.engine.rpc.history.StepState;
 import io.mpreg.engine.rpc.history.Waits;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -66,14 +66,23 @@ final class Stopping {
             return false;
         }
         Fact.Pause pause = history.pause(command.index());
-        long gapUntil =
-                Math.max(
-                        unrecorded.until(),
-                        Math.max(resident.uncertainUntil, history.starts.gapUntil()));
+        long gapUntil = Math.max(resident.uncertainUntil, history.starts.gapUntil());
         return starts.isInherited(command.index())
+                || (hasBegun() && unrecorded.includes(command))
                 || (pause == null
-                        ? waits.startAt(command) <= gapUntil || unrecorded.staysInDoubt(command)
+                        ? waits.startAt(command) <= gapUntil
                         : pause.doubt() || pause.until() <= gapUntil);
+    }
+
+    /** Returns whether a stop leaves a command open: one in doubt, or a wait before such ones. */
+    boolean leavesOpen(CommandPlan command) {
+        return isInDoubt(command) || isUnrecorded(command);
+    }
+
+    private boolean isUnrecorded(CommandPlan command) {
+        return (History.mayHaveEffect(command)
+                        || command.command().function().equals(WorkflowFunctions.VALUE))
+                && unrecorded.includes(command);
     }
 
     /** Returns the state from which a call is tried. */
@@ -90,7 +99,8 @@ final class Stopping {
         if (!hasBegun()) {
             return StepState.IN_DOUBT;
         }
-        if (history.isUndoable(call.index())) {
+        // A step that perhaps nobody has begun must not run after the stop.
+        if (history.isUndoable(call.index()) && (call.isBuiltIn() || !unrecorded.includes(call))) {
             return StepState.SETTLING;
         }
         return history.onPurpose ? StepState.INQUIRED : StepState.AWAITED;
@@ -144,22 +154,19 @@ final class Stopping {
      * @param cause the command that has failed
      */
     CompletableFuture<Boolean> begin(Optional<String> cause, CommandOutcome.Error error, long now) {
+        resident.stoppedHere = true;
         calls.dropSearching();
         List<Integer> unsettled = new ArrayList<>();
         List<Integer> interrupted = new ArrayList<>();
-        BitSet lost = unrecorded.find(this::isInDoubt);
         for (CommandPlan command : history.graph.commands()) {
             int index = command.index();
             if (history.outcome(index) != null) {
                 continue;
             }
-            boolean mayHaveRun =
-                    calls.isRunning(index)
-                            || isInDoubt(command)
-                            || (lost.get(index) && History.mayHaveEffect(command));
+            boolean mayHaveRun = calls.isRunning(index) || isInDoubt(command);
             boolean settled = history.onPurpose || history.isUndoable(index);
             if ((settled || history.awaitsLateValue(command))
-                    && (mayHaveRun || writer.concerns(index))) {
+                    && (mayHaveRun || writer.concerns(index) || isUnrecorded(command))) {
                 unsettled.add(index);
             }
             if (!settled && mayHaveRun) {

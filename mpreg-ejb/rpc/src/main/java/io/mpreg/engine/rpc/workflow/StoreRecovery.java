@@ -13,6 +13,7 @@ import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.ResultComposer;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.history.WorkflowView;
+import io.mpreg.wire.rpc.EndIds;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.util.ArrayList;
@@ -135,7 +136,8 @@ final class StoreRecovery {
             results.find(record.requestId())
                     .filter(
                             other ->
-                                    other.since() == record.since() && other.state() != end.state())
+                                    other.since() == record.since()
+                                            && EndIds.differ(other.state(), end.state()))
                     .ifPresent(
                             other ->
                                     warn(

@@ -4,63 +4,79 @@ import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.Waits;
+import io.mpreg.wire.rpc.StepTry;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.function.Predicate;
+import java.util.List;
 
 /**
- * The steps that absent nodes may have made before a recovery, which has gone on without their
- * records. A workflow that goes on makes them again, and finds their rows. One that stops has to
- * doubt them all, or it would leave their effects behind.
+ * The steps that absent nodes may have made or undone before a recovery, which has gone on without
+ * their records. Only the rows in the providers' databases can tell, so this is for workflows that
+ * are undone on purpose.
+ *
+ * <ul>
+ *   <li>A workflow that stops asks for the rows of those steps, or it would leave effects behind.
+ *   <li>One that goes on has its providers look for the rows of their compensations, or it would
+ *       build on a step that is undone.
+ * </ul>
  *
  * @param until the time of the recovery, by the workflow's clock
  */
 record UnrecordedSteps(History history, Waits waits, long until) {
 
-    /**
-     * Returns the steps without an outcome that could have begun in time, if those before them had
-     * taken none.
-     *
-     * @param isInDoubt tells it for a step whose dependencies have their outcomes
-     */
-    BitSet find(Predicate<CommandPlan> isInDoubt) {
-        BitSet found = new BitSet();
-        if (until < history.since) {
-            return found;
+    /** The most compensations that one try names. The latest steps are undone first. */
+    private static final int MAX_COMPENSATIONS = 64;
+
+    private boolean isPossible() {
+        return history.onPurpose && until >= history.since;
+    }
+
+    /** Returns whether a step could have begun before the recovery. */
+    boolean includes(CommandPlan step) {
+        return isPossible() && find().get(step.index());
+    }
+
+    /** Returns the compensations of the done steps among them. */
+    List<StepTry.Undo> compensations() {
+        if (!isPossible()) {
+            return List.of();
         }
-        long[] starts = new long[history.graph.commands().size()];
-        for (CommandPlan step :
-                history.graph.commands().stream()
-                        .sorted(Comparator.comparingInt(CommandPlan::level))
-                        .toList()) {
+        BitSet found = find();
+        return byLevel(Comparator.reverseOrder()).stream()
+                .map(CommandPlan::index)
+                .filter(step -> found.get(step) && history.outcome(step) != null)
+                .map(history.graph.compensations()::get)
+                .filter(undo -> undo != null)
+                .limit(MAX_COMPENSATIONS)
+                .map(undo -> new StepTry.Undo(undo.name(), undo.command().function()))
+                .toList();
+    }
+
+    private List<CommandPlan> byLevel(Comparator<Integer> order) {
+        return history.graph.commands().stream()
+                .sorted(Comparator.comparing(CommandPlan::level, order))
+                .toList();
+    }
+
+    /* A step whose end is not known from before the recovery may have taken no time. */
+    private BitSet find() {
+        BitSet found = new BitSet();
+        long[] ends = new long[history.graph.commands().size()];
+        for (CommandPlan step : byLevel(Comparator.naturalOrder())) {
             long ready = history.since;
             for (int before : step.dependencies()) {
-                ready = Math.max(ready, found.get(before) ? starts[before] : succeededAt(before));
+                ready = Math.max(ready, ends[before]);
             }
-            int index = step.index();
-            starts[index] = ready == Waits.NEVER ? ready : waits.startAt(step, ready);
-            found.set(
-                    index,
-                    history.outcome(index) == null
-                            && starts[index] <= until
-                            && (history.pause(index) == null || isInDoubt.test(step)));
+            long start = ready > until ? Waits.NEVER : waits.startAt(step, ready);
+            found.set(step.index(), start <= until);
+            Fact.Outcome outcome = history.outcome(step.index());
+            if (outcome != null && !outcome.succeeded()) {
+                ends[step.index()] = Waits.NEVER;
+            } else {
+                ends[step.index()] =
+                        outcome != null && outcome.at() <= until ? outcome.at() : start;
+            }
         }
         return found;
-    }
-
-    private long succeededAt(int step) {
-        Fact.Outcome outcome = history.outcome(step);
-        return outcome != null && outcome.succeeded() ? outcome.at() : Waits.NEVER;
-    }
-
-    /** Returns whether a stop has doubted a step, and none of those before it has failed since. */
-    boolean staysInDoubt(CommandPlan step) {
-        Fact.Stop stop = history.stop();
-        return until >= history.since
-                && stop != null
-                && stop.unsettled().contains(step.index())
-                && step.dependencies().stream()
-                        .map(history::outcome)
-                        .allMatch(outcome -> outcome == null || outcome.succeeded());
     }
 }

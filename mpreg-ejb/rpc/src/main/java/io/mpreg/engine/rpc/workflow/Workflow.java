@@ -146,7 +146,7 @@ final class Workflow implements WorkflowView.Present {
                         writer,
                         calls,
                         starts,
-                        new UnrecordedSteps(history, waits, store.recoveredAt - resident.shift));
+                        store.unrecorded(resident, history, waits));
     }
 
     /** Does all that is due, and returns the time at which more will be. */
@@ -271,7 +271,7 @@ final class Workflow implements WorkflowView.Present {
                 waits.isReached(command) ? history.omittedBy(command) : Optional.empty();
         if (omitted.isPresent()) {
             write(Fact.Outcome.omitted(index, now, omitted.get()), Payload.NULL);
-        } else if (stop != null && !stopping.isInDoubt(command)) {
+        } else if (stop != null && !stopping.leavesOpen(command)) {
             write(history.stopped(index, stop, now), Payload.NULL);
         } else if (failure.isPresent()
                 && (command.conditions().isEmpty() || waits.isReached(command))) {

@@ -80,6 +80,9 @@ final class WorkflowHandle {
     /** Whether it was submitted in this period, so that it has had no former owner. */
     boolean submittedHere;
 
+    /** Whether this owner has stopped it, so that no former one has begun a compensation. */
+    boolean stoppedHere;
+
     /** Whether a try has a stored start, and no stored end. */
     volatile boolean trying;
 

@@ -7,8 +7,10 @@ import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
+import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.Origin;
 import io.mpreg.engine.rpc.history.StoredCall;
+import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.time.Timers;
@@ -62,6 +64,10 @@ final class WorkflowStore {
     /** Returns the time by the clock with which a request has begun. */
     long now(WorkflowHandle resident) {
         return now() - resident.shift;
+    }
+
+    UnrecordedSteps unrecorded(WorkflowHandle resident, History history, Waits waits) {
+        return new UnrecordedSteps(history, waits, recoveredAt - resident.shift);
     }
 
     /** Returns whether a request is held back, and then runs an action at the end of the hold. */

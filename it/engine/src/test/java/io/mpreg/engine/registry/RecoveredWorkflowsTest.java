@@ -6,26 +6,19 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
-import io.mpreg.api.workflow.Decision;
 import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.api.workflow.WorkflowState;
-import io.mpreg.api.workflow.WorkflowStatus.CallState;
 import io.mpreg.wire.rpc.EndIds;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CopyOnWriteArraySet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A saga that the survivor of a pair has advanced, before its partner recovers without it. */
+/** A workflow that the survivor of a pair has advanced, before its partner recovers without it. */
 @Tag("slow")
-class RecoveredSagasTest {
-    private static final List<String> STEPS = List.of("reserve", "pay", "remind");
-
+class RecoveredWorkflowsTest {
     private final RegistrySteps lab = new RegistrySteps(1);
-    private final Set<String> effects = new CopyOnWriteArraySet<>();
 
     @AfterEach
     void close() {
@@ -33,29 +26,18 @@ class RecoveredSagasTest {
     }
 
     private void provide(String node) {
-        lab.application(node)
-                .rpc()
-                .register(FunctionSpec.named("do"), call -> effects.add(call.command()));
-        lab.application(node)
-                .rpc()
-                .register(
-                        FunctionSpec.named("undo"),
-                        call -> effects.remove(call.args().get(0).as(String.class)));
+        lab.application(node).rpc().register(FunctionSpec.named("do"), call -> 1);
     }
 
-    /** Starts a saga whose steps are due after 20 s, 21 s and a further delay. */
+    /** Starts one whose steps are due after 20 s, and the last after a further delay. */
     private void loseTheSurvivor(Duration lastDelay) {
         lab.formPair();
         lab.create("a", "ends");
-        List<Duration> delays = List.of(Duration.ofSeconds(20), Duration.ofSeconds(1), lastDelay);
-        Command[] commands = new Command[STEPS.size()];
-        for (int i = 0; i < commands.length; i++) {
-            Command step =
-                    Command.of(STEPS.get(i), "do")
-                            .delay(delays.get(i))
-                            .compensate("undo", STEPS.get(i));
-            commands[i] = i == 0 ? step : step.follows(STEPS.get(i - 1));
-        }
+        Command[] commands = {
+            Command.of("reserve", "do").delay(Duration.ofSeconds(20)),
+            Command.of("pay", "do").follows("reserve"),
+            Command.of("remind", "do").follows("pay").delay(lastDelay)
+        };
         lab.await(
                 lab.application("a")
                         .rpc()
@@ -80,22 +62,6 @@ class RecoveredSagasTest {
 
     private WorkflowState state() {
         return lab.application("a").rpc().status("order").orElseThrow().state();
-    }
-
-    @Test
-    void aCancellationUndoesAllStepsThatTheSurvivorCouldHaveMade() {
-        loseTheSurvivor(Duration.ofDays(1));
-        assertThat(effects).containsExactly("reserve", "pay");
-
-        lab.application("a").rpc().cancel("order");
-        provide("a");
-        lab.pass(90_000);
-
-        assertThat(state()).isEqualTo(WorkflowState.CANCELLED);
-        assertThat(effects).isEmpty();
-        assertThat(lab.application("a").rpc().status("order").orElseThrow().steps())
-                .extracting(step -> step.call().state() == CallState.SUCCEEDED)
-                .containsExactly(true, true, false);
     }
 
     @Test
@@ -136,8 +102,6 @@ class RecoveredSagasTest {
     void anImportNamesAStepThatTheResultLacks() {
         loseTheSurvivor(Duration.ofDays(1));
         lab.application("a").rpc().cancel("order");
-        lab.pass(5_000);
-        lab.application("a").rpc().decide("order", Decision.skip("reserve"));
         lab.pass(5_000);
         assertThat(state().isFinal()).isTrue();
 
