@@ -117,11 +117,14 @@ class KitRecoveryTest extends PostgresFixture {
             rpc.submit(saga("cancelled", 20));
             rpc.submit(saga("half done", 600).deadline(deadline));
             rpc.submit(saga("overdue", 15).deadline(deadline));
+            rpc.submit(saga("due too late", 23).deadline(deadline));
+            rpc.submit(saga("cancelled and overdue", 15).deadline(deadline));
             cluster.advance(Duration.ofSeconds(2));
 
             cluster.node("a").isolate();
             cluster.advance(Duration.ofSeconds(20));
             cluster.node("b").client().rpc().cancel("cancelled");
+            cluster.node("b").client().rpc().cancel("cancelled and overdue");
             cluster.advance(Duration.ofSeconds(3));
             // The cut-off node cannot have begun this compensation, so it does not wait.
             assertThat(booked("cancelled")).containsExactly("reserve", "undo reserve", "end");
@@ -136,8 +139,10 @@ class KitRecoveryTest extends PostgresFixture {
             assertThat(booked("finished in time")).containsExactly("reserve", "pay", "end");
             assertThat(rpc.status("finished in time").orElseThrow().state())
                     .isEqualTo(WorkflowState.SUCCEEDED);
-            assertThat(booked("cancelled")).containsExactly("reserve", "undo reserve", "end");
-            assertThat(booked("half done")).containsExactly("reserve", "undo reserve", "end");
+            for (String id :
+                    List.of("cancelled", "half done", "due too late", "cancelled and overdue")) {
+                assertThat(booked(id)).as(id).containsExactly("reserve", "undo reserve", "end");
+            }
 
             // Nobody knows whether its payment had begun, and it must not begin now.
             assertThat(booked("overdue")).containsExactly("reserve");

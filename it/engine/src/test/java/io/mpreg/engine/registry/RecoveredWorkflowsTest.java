@@ -29,8 +29,12 @@ class RecoveredWorkflowsTest {
         lab.application(node).rpc().register(FunctionSpec.named("do"), call -> 1);
     }
 
-    /** Starts one whose steps are due after 20 s, and the last after a further delay. */
     private void loseTheSurvivor(Duration lastDelay) {
+        loseTheSurvivor(lastDelay, () -> provide("b"));
+    }
+
+    /** Starts one whose steps are due after 20 s, and the last after a further delay. */
+    private void loseTheSurvivor(Duration lastDelay, Runnable whileAlone) {
         lab.formPair();
         lab.create("a", "ends");
         Command[] commands = {
@@ -51,7 +55,7 @@ class RecoveredWorkflowsTest {
         lab.isolate("a");
         lab.pass(8_000);
         lab.database().repair();
-        provide("b");
+        whileAlone.run();
         lab.pass(20_000);
         lab.cutPower("b");
         lab.network().heal();
@@ -96,6 +100,20 @@ class RecoveredWorkflowsTest {
                 .extracting(end -> EndIds.of(end.messageId(), end.headers()).get(1))
                 .hasSize(2)
                 .doesNotHaveDuplicates();
+        assertThat(state()).isEqualTo(WorkflowState.SUCCEEDED);
+    }
+
+    @Test
+    void anImportedCancellationDoesNotHideTheStepsThatHaveRun() {
+        loseTheSurvivor(Duration.ZERO, () -> lab.application("b").rpc().cancel("order"));
+        provide("a");
+        lab.pass(90_000);
+
+        lab.start("b").pass(60_000);
+
+        assertThat(lab.log.warnings)
+                .anyMatch(line -> line.contains("'order' has ended as SUCCEEDED and as CANCELLED"));
+        assertThat(state()).isEqualTo(WorkflowState.SUCCEEDED);
     }
 
     @Test

@@ -119,7 +119,7 @@ public final class ClusterCommands extends BaseCommand {
                             + group.text("queues"));
             if (group.texts("queues").contains(WORKFLOWS)) {
                 lines.add(
-                        "The latest workflows, signals and cancellations may be missing. Other workflows may repeat their latest steps and their onEnd, which an outbox's tables skip. One that is cancelled or past its deadline may wait for a verdict.");
+                        "The latest workflows, signals and cancellations may be missing, so a cancelled workflow can go on, and end a second time. Others may repeat their latest steps and their onEnd, which an outbox's tables skip, or wait for a verdict.");
             }
         }
         return lines;
@@ -151,6 +151,8 @@ public final class ClusterCommands extends BaseCommand {
                 List<String> lines = new ArrayList<>(warnings(plan));
                 lines.add(line("emptied", plan));
                 lines.add(line("replaced", plan));
+                lines.add(
+                        "Keep its data folder: work that only it has, as after a recovery, is imported if it returns.");
                 terminal.result(plan, lines);
                 return;
             }

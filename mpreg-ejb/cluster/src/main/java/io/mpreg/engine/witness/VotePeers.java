@@ -188,7 +188,7 @@ final class VotePeers {
                     case READY, CASTING -> "";
                     case NO_KEY -> "has no mpreg.cluster.witness; set the key on both nodes";
                     case NO_SEAT ->
-                            "has no vote in the database. A pair gets one when both nodes run with mpreg.cluster.witness";
+                            "has no vote in the database. A pair gets one when its second node has joined, and both have mpreg.cluster.witness";
                     case DATABASE_AWAY -> "cannot use its database: " + cause;
                     case OTHER_DATABASE ->
                             "does not find the row that node '"

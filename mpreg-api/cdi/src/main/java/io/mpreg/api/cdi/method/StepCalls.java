@@ -167,9 +167,11 @@ final class StepCalls {
             }
             throw unknown("keeps no rows of steps");
         }
+        StepKey key = StepKey.of(context, terms);
+        transaction.refuseAfter(StepKey.ofUndos(context, terms), key, handBack);
         boolean voids = terms.purpose() == StepTry.Purpose.VOID || declared.touches().isPresent();
         return transaction
-                .inquire(StepKey.of(context, terms), voids, handBack)
+                .inquire(key, voids, handBack)
                 .filter(outcome -> voids || !outcome.equals(StepOutcome.VOID))
                 .orElseThrow(
                         () ->

@@ -8,6 +8,7 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.rpc.archive.ArchiveBlock;
+import io.mpreg.engine.rpc.archive.EndedWorkflow;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.ResultComposer;
@@ -133,17 +134,10 @@ final class StoreRecovery {
 
     private void add(FactRecord record, long ref, int size) {
         if (record.fact() instanceof Fact.End end) {
-            results.find(record.requestId())
-                    .filter(
-                            other ->
-                                    other.since() == record.since()
-                                            && EndIds.differ(other.state(), end.state()))
-                    .ifPresent(
-                            other ->
-                                    warn(
-                                            other.id(),
-                                            "has ended as %s and as %s, on both sides of a recovery. The second result stays; check the effects of its steps"
-                                                    .formatted(other.state(), end.state())));
+            if (losesAgainstOtherEnd(record, end)) {
+                store.discard(ref);
+                return;
+            }
             store.services.unknown().add(record.requestId(), end);
             results.add(record.requestId(), record.since(), end, ref, size);
         } else if (record.fact() instanceof Fact.Departure) {
@@ -157,6 +151,24 @@ final class StoreRecovery {
                             resident -> resident.addFact(ref),
                             () -> ahead.computeIfAbsent(key, any -> new ArrayList<>()).add(ref));
         }
+    }
+
+    /* Of two ends, a success stays, because the other may deny steps that have had their effects. */
+    private boolean losesAgainstOtherEnd(FactRecord record, Fact.End end) {
+        Optional<WorkflowState> other =
+                results.find(record.requestId())
+                        .filter(ended -> ended.since() == record.since())
+                        .map(EndedWorkflow::state)
+                        .filter(state -> EndIds.differ(state, end.state()));
+        boolean loses = other.equals(Optional.of(WorkflowState.SUCCEEDED));
+        other.ifPresent(
+                state ->
+                        warn(
+                                record.requestId(),
+                                "has ended as %s and as %s, on both sides of a recovery. Its result is %s; check the effects of its steps"
+                                        .formatted(
+                                                state, end.state(), loses ? state : end.state())));
+        return loses;
     }
 
     /**

@@ -68,7 +68,7 @@ record UnrecordedSteps(History history, Waits waits, long until) {
                 ready = Math.max(ready, ends[before]);
             }
             long start = ready > until ? Waits.NEVER : waits.startAt(step, ready);
-            found.set(step.index(), start <= until);
+            found.set(step.index(), start <= Math.min(until, waits.deadline()));
             Fact.Outcome outcome = history.outcome(step.index());
             if (outcome != null && !outcome.succeeded()) {
                 ends[step.index()] = Waits.NEVER;
