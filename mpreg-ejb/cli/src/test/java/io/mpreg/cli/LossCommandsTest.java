@@ -1,9 +1,7 @@
 package io.mpreg.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Base64;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,22 +54,17 @@ class LossCommandsTest extends ScriptedNode {
     }
 
     @Test
-    void aDryRunOfAShorterRetentionAsksForTheDifferenceOfAllSettings() {
-        replies.add("{'settings':{'maxRetries':3,'retainMs':9000}}");
+    void aDryRunOfSettingsOnlyAsksForTheirDifference() {
         replies.add(
                 "{'changes':[{'action':'CHANGE','kind':'queue','name':'s','loss':'old ones are lost'}]}");
 
         Result result = run("queue", "configure", "s", "retainMs=1000", "--dry-run");
 
-        String file = "{\"queues\":{\"s\":{\"maxRetries\":3,\"retainMs\":1000}}}";
         assertThat(result.out()).contains("old ones are lost");
         assertThat(requests)
-                .hasSize(2)
-                .last()
+                .singleElement()
                 .asString()
-                .contains(
-                        "/definitions/diff",
-                        Base64.getEncoder().encodeToString(file.getBytes(UTF_8)));
+                .startsWith("POST /mpreg/api/v1/queues/s/diff {\"retainMs\":1000}");
     }
 
     @Test

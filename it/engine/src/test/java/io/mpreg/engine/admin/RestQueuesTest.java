@@ -41,6 +41,38 @@ class RestQueuesTest extends RestFixture {
     }
 
     @Test
+    void aDiffNamesOnlyTheGivenSettingsAndChangesNothing() {
+        String etag = send(201, "PUT /queues/q").text("etag");
+
+        assertThat(diff("{}")).isEmpty();
+        assertThat(diff("{'maxRetries':3}"))
+                .singleElement()
+                .satisfies(
+                        change ->
+                                assertThat(change)
+                                        .containsEntry("destroys", false)
+                                        .containsEntry(
+                                                "settings", List.of("maxRetries: default → 3")));
+        assertThat(diff("{'retainMs':1000}"))
+                .singleElement()
+                .satisfies(
+                        change -> {
+                            assertThat(change.text("loss")).contains("a stream for good");
+                            assertThat(change.get("settings").toString())
+                                    .doesNotContain("maxRetries");
+                        });
+        send(409, "POST /queues/q/diff {'type':'PRIORITY'}");
+        send(400, "POST /queues/q/diff {'replicas':99}");
+        send(404, "POST /queues/other/diff {}");
+
+        assertThat(get("/queues/q").text("etag")).isEqualTo(etag);
+    }
+
+    private List<RestObject> diff(String settings) {
+        return send(200, "POST /queues/q/diff " + settings).rows("changes");
+    }
+
+    @Test
     void theETagChangesWithTheBodyWhileIfMatchComparesTheSettings() {
         send(201, "PUT /queues/q");
         get("/queues/q");

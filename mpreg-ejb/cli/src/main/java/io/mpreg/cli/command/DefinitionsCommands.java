@@ -5,7 +5,6 @@ import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.connection.RestClient;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Row;
-import io.mpreg.cli.terminal.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -115,18 +114,6 @@ public final class DefinitionsCommands extends BaseCommand {
                                 : "Made " + counted(count, "change") + "."));
     }
 
-    /** Prints what an import of some definitions would change. */
-    static void preview(RestClient rest, Terminal terminal, Row definitions) {
-        byte[] file = definitions.json().getBytes(StandardCharsets.UTF_8);
-        Row plan =
-                rest.send(
-                        "POST",
-                        "definitions/diff",
-                        Row.of("base64", Base64.getEncoder().encodeToString(file)));
-        List<String> lines = plan.rows("changes").stream().map(DefinitionsCommands::line).toList();
-        terminal.result(plan, lines.isEmpty() ? List.of("Nothing to change.") : lines);
-    }
-
     /* The node decodes the bytes, so that it can name the line of a wrong one. */
     private Row body(String file) {
         try (InputStream in =
@@ -204,7 +191,7 @@ public final class DefinitionsCommands extends BaseCommand {
         return lines;
     }
 
-    private static String line(Row change) {
+    static String line(Row change) {
         return change.text("action").toLowerCase(Locale.ROOT)
                 + " "
                 + change.text("kind")

@@ -179,10 +179,10 @@ public final class QueueCommands extends BaseCommand {
         String path = path("queues", queue);
         Row change = body(settings);
         if (dryRun) {
-            Map<Object, Object> all =
-                    new LinkedHashMap<>(rest().get(path).row("settings").fields());
-            all.putAll(change.fields());
-            DefinitionsCommands.preview(rest(), terminal, Row.of("queues", Map.of(queue, all)));
+            Row plan = rest().send("POST", path("queues", queue, "diff"), change);
+            List<String> lines =
+                    plan.rows("changes").stream().map(DefinitionsCommands::line).toList();
+            terminal.result(plan, lines.isEmpty() ? List.of("Nothing to change.") : lines);
             return;
         }
         String asked = change.text("replicas");

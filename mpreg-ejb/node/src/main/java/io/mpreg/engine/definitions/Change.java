@@ -1,6 +1,10 @@
 package io.mpreg.engine.definitions;
 
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.definitions.spi.DefinitionsWriter;
+import io.mpreg.engine.queue.QueueCatalog;
+import io.mpreg.engine.queue.spi.ReplicaSettings;
+import io.mpreg.engine.queue.spi.StoredQueue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,6 +65,16 @@ public record Change(
                         .toList();
         return Optional.of(new Change(Action.CHANGE, kind, name, texts))
                 .filter(any -> !texts.isEmpty());
+    }
+
+    /** Returns what some settings would change in a queue, or throws their refusal. */
+    public static Optional<Change> ofQueue(StoredQueue queue, QueueSpec given) {
+        given.replicas().ifPresent(ReplicaSettings::check);
+        int replicas = given.replicas().orElse(queue.settings().replicas());
+        return QueueTerms.change(
+                queue,
+                given.maxRetries().isEmpty() ? queue.ownRetries() : QueueCatalog.ownRetries(given),
+                QueueCatalog.changed(given, queue.settings().withReplicas(replicas)));
     }
 
     static Change removal(String kind, String name) {

@@ -182,7 +182,8 @@ final class QueueSection implements SectionHandler {
             QueueSpec given, QueueSettings wanted, StoredQueue queue, Planning planning) {
         QueueSettings has = queue.settings();
         Optional<Change> change =
-                QueueTerms.change(queue, given, wanted).filter(planning::includes);
+                QueueTerms.change(queue, QueueCatalog.ownRetries(given), wanted)
+                        .filter(planning::includes);
         if (change.isEmpty()) {
             return;
         }
@@ -191,9 +192,7 @@ final class QueueSection implements SectionHandler {
             checkNodesFor(wanted.replicas());
         }
         planning.authorize(() -> authorizeChange(queue));
-        planning.add(
-                QueueTerms.loss(has, wanted).map(change.get()::losing).orElse(change.get()),
-                () -> configure(given, wanted));
+        planning.add(change.get(), () -> configure(given, wanted));
     }
 
     /* A specification can set the retries to their default, but cannot unset them. It names them only if it must, so that no message loses its long retries for a moment. */

@@ -65,14 +65,15 @@ record QueueTerms(QueueCatalog catalog) {
      * Returns the change of a queue by a file, for which a number of retries that is set differs
      * from an equal default.
      */
-    static Optional<Change> change(StoredQueue queue, QueueSpec given, QueueSettings wanted) {
+    static Optional<Change> change(StoredQueue queue, boolean ownRetries, QueueSettings wanted) {
         Map<String, Object> has = new TreeMap<>(settings(queue.name(), queue.settings()));
         Map<String, Object> next = new TreeMap<>(settings(queue.name(), wanted));
         if (queue.settings().maxRetries() == wanted.maxRetries()
-                && queue.ownRetries() != QueueCatalog.ownRetries(given)) {
+                && queue.ownRetries() != ownRetries) {
             (queue.ownRetries() ? next : has).remove(RETRIES);
         }
-        return Change.between(Section.QUEUES.kind(), queue.name(), has, next);
+        return Change.between(Section.QUEUES.kind(), queue.name(), has, next)
+                .map(change -> loss(queue.settings(), wanted).map(change::losing).orElse(change));
     }
 
     /** Returns the settings that differ from the node's defaults, and retries that were set. */
@@ -133,7 +134,7 @@ record QueueTerms(QueueCatalog catalog) {
     }
 
     /** Returns what a change of settings may cost. */
-    static Optional<String> loss(QueueSettings has, QueueSettings wanted) {
+    private static Optional<String> loss(QueueSettings has, QueueSettings wanted) {
         List<String> losses = new ArrayList<>();
         if (wanted.isStream() && !has.isStream()) {
             losses.add("it becomes a stream for good");

@@ -13,6 +13,7 @@ import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.topic.QueueKind;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -62,15 +63,18 @@ public final class QueueCatalog {
         return placement.names().toList();
     }
 
+    /** Returns a queue of any node. */
+    public Optional<StoredQueue> find(String name) {
+        return placement.editor(name).map(QueueEditor::definition).map(this::withWantedReplicas);
+    }
+
     /** Returns the queues of all nodes outside {@code mpreg.}, also those whose owner is away. */
     public SortedMap<String, StoredQueue> all() {
         SortedMap<String, StoredQueue> all = new TreeMap<>();
         placement
                 .names()
                 .filter(name -> !QueueKind.of(name).isReserved())
-                .flatMap(name -> placement.editor(name).stream())
-                .map(QueueEditor::definition)
-                .map(this::withWantedReplicas)
+                .flatMap(name -> find(name).stream())
                 .forEach(queue -> all.put(queue.name(), queue));
         return all;
     }

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueInfo;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.admin.inquiry.Curves;
 import io.mpreg.engine.admin.inquiry.EntityTag;
 import io.mpreg.engine.admin.inquiry.Inquiry;
@@ -13,9 +14,11 @@ import io.mpreg.engine.admin.inquiry.MetricHistory;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.admin.spi.RestResponse;
+import io.mpreg.engine.definitions.Change;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.queue.QueueAdministration;
 import io.mpreg.engine.queue.spi.QueueGauges;
+import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.name.NameGrammar;
@@ -232,6 +235,20 @@ final class QueueResource {
         }
         // With other replicas, the queue may be on another node now.
         return reading.at(holder(in), in);
+    }
+
+    /* It is no parameter of PATCH, because an older node would ignore that and make the change. */
+    static Row diff(Inquiry in) {
+        String name = info(in).name();
+        QueueSpec given = QueueForms.CONFIGURE.request().read(Fields.request(in.given().fields()));
+        StoredQueue queue =
+                in.node()
+                        .queues()
+                        .catalog()
+                        .find(name)
+                        .orElseThrow(() -> MpregRequestException.notFound("queue", name));
+        return new Row()
+                .with("changes", Change.ofQueue(queue, given).stream().map(Change::json).toList());
     }
 
     Row delete(Inquiry in) {

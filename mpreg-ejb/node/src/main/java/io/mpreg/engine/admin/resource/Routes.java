@@ -77,6 +77,7 @@ public final class Routes {
         table.add("GET /queues/{queue}", queues::get);
         table.add("PUT /queues/{queue}", queues::put);
         table.add("PATCH /queues/{queue}", queues::patch);
+        table.add("POST /queues/{queue}/diff", QueueResource::diff);
         addAtQueue("DELETE /queues/{queue}", queues::delete);
         table.add("POST /queues/{queue}/pause", in -> QueueResource.setPaused(in, true));
         table.add("POST /queues/{queue}/resume", in -> QueueResource.setPaused(in, false));
