@@ -47,7 +47,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time stamp makes archives reproducible. -->
     <!-- Move it with each release: Open Liberty keeps an unpacked module while its time stays. -->
@@ -65,27 +65,27 @@
     <jms.version>3.1.0</jms.version>
     <jcache.version>1.1.1</jcache.version>
     <connectors.version>2.1.0</connectors.version>
-    <microprofile.config.version>3.1</microprofile.config.version>
-    <microprofile.fault-tolerance.version>4.1</microprofile.fault-tolerance.version>
-    <microprofile.health.version>4.0.1</microprofile.health.version>
-    <microprofile.metrics.version>5.1.1</microprofile.metrics.version>
+    <microprofile.config.version>3.1.3</microprofile.config.version>
+    <microprofile.fault-tolerance.version>4.1.2</microprofile.fault-tolerance.version>
+    <microprofile.health.version>4.0.2</microprofile.health.version>
+    <microprofile.metrics.version>5.1.2</microprofile.metrics.version>
     <microprofile.reactive.version>3.0.1</microprofile.reactive.version>
+    <opentelemetry.version>1.48.0</opentelemetry.version>
     <reactive-streams.version>1.0.4</reactive-streams.version>
 
     <!-- Bundled in the EAR; each has its line in docs/design-decisions.md -->
     <caffeine.version>3.3.1</caffeine.version>
-    <opentelemetry.version>1.48.0</opentelemetry.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jgrapht.version>1.5.3</jgrapht.version>
-    <jgroups.version>5.5.7.Final</jgroups.version>
-    <artemis-selector.version>2.57.0</artemis-selector.version>
+    <jgroups.version>5.5.9.Final</jgroups.version>
+    <artemis-selector.version>2.58.0</artemis-selector.version>
     <microraft.version>0.9</microraft.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- Each published jar sets its own. -->
     <module.name>io.mpreg.unpublished</module.name>
     <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <preact.version>10.26.4</preact.version>
+    <preact.version>10.28.0</preact.version>
     <htm.version>3.1.1</htm.version>
 
     <!-- Bundled in the command line -->
@@ -94,37 +94,38 @@
 
     <!-- Tests -->
     <jazzer.version>0.30.0</jazzer.version>
-    <junit.version>5.14.3</junit.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <lincheck.version>3.7</lincheck.version>
-    <yasson.version>3.0.5</yasson.version>
+    <yasson.version>3.0.7</yasson.version>
     <parsson.version>1.1.9</parsson.version>
-    <weld.version>5.1.6.Final</weld.version>
-    <agroal.version>2.8</agroal.version>
-    <derby.version>10.16.1.1</derby.version>
-    <h2.version>2.3.232</h2.version>
-    <mariadb.version>3.5.3</mariadb.version>
-    <postgresql.version>42.7.13</postgresql.version>
+    <weld.version>5.1.7.Final</weld.version>
+    <agroal.version>3.3</agroal.version>
+    <derby.version>10.17.1.0</derby.version>
+    <h2.version>2.6.260</h2.version>
+    <mariadb.version>4.0.0</mariadb.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <joram.version>6.2.8</joram.version>
     <junit4.version>4.13.2</junit4.version>
-    <hamcrest.version>1.3</hamcrest.version>
+    <hamcrest.version>3.0</hamcrest.version>
     <!-- The last line for JPA 3.1, which the test kit and the project of mpreg new use. -->
-    <hibernate-ee10.version>6.6.53.Final</hibernate-ee10.version>
-    <hibernate.version>7.4.17.Final</hibernate.version>
+    <hibernate-ee10.version>6.6.59.Final</hibernate-ee10.version>
+    <hibernate.version>7.4.18.Final</hibernate.version>
     <bucket4j.version>8.21.0</bucket4j.version>
-    <spring.version>7.1.0</spring.version>
-    <pooled-jms.version>3.1.9</pooled-jms.version>
-    <spring-boot.version>4.2.0</spring-boot.version>
-    <lombok.version>1.18.42</lombok.version>
-    <jackson-annotations.version>2.20</jackson-annotations.version>
+    <spring.version>7.1.1</spring.version>
+    <pooled-jms.version>3.2.6</pooled-jms.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <lombok.version>1.18.48</lombok.version>
+    <jackson-annotations.version>2.23</jackson-annotations.version>
+    <!-- The reference for cron expressions. Version 2.5 drops due times on a day that W has moved. -->
     <quartz.version>2.3.2</quartz.version>
-    <smallrye-config.version>3.18.1</smallrye-config.version>
-    <narayana.version>7.0.2.Final</narayana.version>
-    <hibernate-validator.version>8.0.2.Final</hibernate-validator.version>
-    <testng.version>7.12.0</testng.version>
-    <openapi-generator.version>7.27.0</openapi-generator.version>
+    <smallrye-config.version>4.3.1</smallrye-config.version>
+    <narayana.version>7.3.4.Final</narayana.version>
+    <hibernate-validator.version>8.0.6.Final</hibernate-validator.version>
+    <testng.version>7.13.0</testng.version>
+    <openapi-generator.version>7.29.0</openapi-generator.version>
     <jmh.version>1.37</jmh.version>
     <jnats.version>2.21.5</jnats.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
@@ -133,14 +134,15 @@
     <arquillian.liberty.support.version>2.1.2</arquillian.liberty.support.version>
     <arquillian.wildfly.version>5.1.0.Final</arquillian.wildfly.version>
 
-    <!-- Static checks. Error Prone 2.42 is the last version that runs on JDK 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
+    <!-- Static checks -->
+    <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <javac.lint>-Xlint:-processing</javac.lint>
     <!-- docs/design-decisions.md says why these checks are off. -->
-    <errorprone.options>-Xep:AnnotateFormatMethod:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:EnumOrdinal:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF -Xep:InlineMeSuggester:OFF -XepOpt:NullAway:AnnotatedPackages=io.mpreg</errorprone.options>
+    <errorprone.options>-Xep:AnnotateFormatMethod:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:EnumOrdinal:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF -Xep:InlineMeSuggester:OFF -Xep:MixedMutabilityReturnType:OFF ${errorprone.style} -XepOpt:NullAway:AnnotatedPackages=io.mpreg</errorprone.options>
+    <errorprone.style>-Xep:AvoidCommonTypeNames:OFF -Xep:DistinctVarargsChecker:OFF -Xep:ExposedPrivateType:OFF -Xep:IfChainToSwitch:OFF -Xep:InlineFormatString:OFF -Xep:JUnitMethodInvoked:OFF -Xep:RefactorSwitch:OFF -Xep:UnnamedVariable:OFF</errorprone.style>
     <!-- Checks of libraries and annotations that no source uses, such as Android, Guava, Mockito and protobuf: they find nothing, and take a fifth of the time. -->
-    <errorprone.inapplicable>-Xep:ASTHelpersSuggestions:OFF -Xep:AndroidInjectionBeforeSuper:OFF -Xep:AssistedInjectAndInjectOnSameConstructor:OFF -Xep:AsyncCallableReturnsNull:OFF -Xep:AsyncFunctionReturnsNull:OFF -Xep:AutoValueBoxedValues:OFF -Xep:AutoValueBuilderDefaultsInConstructor:OFF -Xep:AutoValueConstructorOrderChecker:OFF -Xep:AutoValueFinalMethods:OFF -Xep:AutoValueImmutableFields:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:BugPatternNaming:OFF -Xep:BundleDeserializationCast:OFF -Xep:CacheLoaderNull:OFF -Xep:ChainedAssertionLosesContext:OFF -Xep:CloseableProvides:OFF -Xep:CompatibleWithAnnotationMisuse:OFF -Xep:CompileTimeConstant:OFF -Xep:DaggerProvidesNull:OFF -Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF -Xep:DoNotMockAutoValue:OFF -Xep:EmptySetMultibindingContributions:OFF -Xep:ExpensiveLenientFormatString:OFF -Xep:FloggerArgumentToString:OFF -Xep:FloggerFormatString:OFF -Xep:FloggerLogString:OFF -Xep:FloggerLogVarargs:OFF -Xep:FloggerPerWithoutRateLimit:OFF -Xep:FloggerSplitLogStatement:OFF -Xep:FloggerStringConcatenation:OFF -Xep:ForOverride:OFF -Xep:FormatStringAnnotation:OFF -Xep:FragmentInjection:OFF -Xep:FragmentNotInstantiable:OFF -Xep:FutureTransformAsync:OFF -Xep:FuturesGetCheckedIllegalExceptionType:OFF -Xep:FuzzyEqualsShouldNotBeUsedInEqualsMethod:OFF -Xep:GuiceAssistedInjectScoping:OFF -Xep:GuiceAssistedParameters:OFF -Xep:GuiceInjectOnFinalField:OFF -Xep:GuiceNestedCombine:OFF -Xep:IncompatibleArgumentType:OFF -Xep:InjectOnBugCheckers:OFF -Xep:InlineMeInliner:OFF -Xep:InlineMeValidator:OFF -Xep:IsLoggableTagLength:OFF -Xep:JUnit4ClassAnnotationNonStatic:OFF -Xep:JUnit4ClassUsedInJUnit3:OFF -Xep:JUnit4EmptyMethods:OFF -Xep:JUnit4SetUpNotRun:OFF -Xep:JUnit4TearDownNotRun:OFF -Xep:JUnit4TestNotRun:OFF -Xep:JUnit4TestsNotRunWithinEnclosed:OFF -Xep:JUnitParameterMethodNotFound:OFF -Xep:JodaConstructors:OFF -Xep:JodaDateTimeConstants:OFF -Xep:JodaDurationWithMillis:OFF -Xep:JodaInstantWithMillis:OFF -Xep:JodaNewPeriod:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaTimeConverterManager:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF -Xep:LenientFormatStringValidation:OFF -Xep:LiteByteStringUtf8:OFF -Xep:LiteEnumValueOf:OFF -Xep:LiteProtoToString:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MislabeledAndroidString:OFF -Xep:MissingRefasterAnnotation:OFF -Xep:MissingTestCall:OFF -Xep:MixedDescriptors:OFF -Xep:MockIllegalThrows:OFF -Xep:MockNotUsedInProduction:OFF -Xep:MockitoUsage:OFF -Xep:MultimapKeys:OFF -Xep:NonFinalCompileTimeConstant:OFF -Xep:OverridesGuiceInjectableMethod:OFF -Xep:ParametersButNotParameterized:OFF -Xep:ParcelableCreator:OFF -Xep:PreconditionsInvalidPlaceholder:OFF -Xep:PreferInstanceofOverGetKind:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ProtoBuilderReturnValueIgnored:OFF -Xep:ProtoDurationGetSecondsGetNano:OFF -Xep:ProtoStringFieldReferenceEquality:OFF -Xep:ProtoTimestampGetSecondsGetNano:OFF -Xep:ProtoTruthMixedDescriptors:OFF -Xep:ProtocolBufferOrdinal:OFF -Xep:ProvidesMethodOutsideOfModule:OFF -Xep:RectIntersectReturnValueIgnored:OFF -Xep:RestrictedApi:OFF -Xep:RobolectricShadowDirectlyOn:OFF -Xep:RuleNotRun:OFF -Xep:RxReturnValueIgnored:OFF -Xep:SetUnrecognized:OFF -Xep:ShouldHaveEvenArgs:OFF -Xep:StaticMockMember:OFF -Xep:SwigMemoryLeak:OFF -Xep:TestParametersNotInitialized:OFF -Xep:TheoryButNoTheories:OFF -Xep:ThrowIfUncheckedKnownChecked:OFF -Xep:ThrowIfUncheckedKnownUnchecked:OFF -Xep:TreeToString:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthConstantAsserts:OFF -Xep:TruthGetOrDefault:OFF -Xep:TruthIncompatibleType:OFF -Xep:TypeEquals:OFF -Xep:UnnecessaryCopy:OFF -Xep:UnnecessaryMethodInvocationMatcher:OFF -Xep:UseBinds:OFF -Xep:WakelockReleasedDangerously:OFF -Xep:WithSignatureDiscouraged:OFF -Xep:WrongOneof:OFF</errorprone.inapplicable>
+    <errorprone.inapplicable>-Xep:ASTHelpersSuggestions:OFF -Xep:AndroidInjectionBeforeSuper:OFF -Xep:AssistedInjectAndInjectOnSameConstructor:OFF -Xep:AsyncCallableReturnsNull:OFF -Xep:AsyncFunctionReturnsNull:OFF -Xep:AutoValueBoxedValues:OFF -Xep:AutoValueBuilderDefaultsInConstructor:OFF -Xep:AutoValueConstructorOrderChecker:OFF -Xep:AutoValueFinalMethods:OFF -Xep:AutoValueImmutableFields:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:BugPatternNaming:OFF -Xep:BundleDeserializationCast:OFF -Xep:CacheLoaderNull:OFF -Xep:ChainedAssertionLosesContext:OFF -Xep:CloseableProvides:OFF -Xep:CompatibleWithAnnotationMisuse:OFF -Xep:CompileTimeConstant:OFF -Xep:DaggerProvidesNull:OFF -Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF -Xep:DoNotMockAutoValue:OFF -Xep:EmptySetMultibindingContributions:OFF -Xep:ExpensiveLenientFormatString:OFF -Xep:FloggerArgumentToString:OFF -Xep:FloggerFormatString:OFF -Xep:FloggerLogString:OFF -Xep:FloggerLogVarargs:OFF -Xep:FloggerPerWithoutRateLimit:OFF -Xep:FloggerSplitLogStatement:OFF -Xep:FloggerStringConcatenation:OFF -Xep:ForOverride:OFF -Xep:FormatStringAnnotation:OFF -Xep:FragmentInjection:OFF -Xep:FragmentNotInstantiable:OFF -Xep:FutureTransformAsync:OFF -Xep:FuturesGetCheckedIllegalExceptionType:OFF -Xep:FuzzyEqualsShouldNotBeUsedInEqualsMethod:OFF -Xep:GuiceAssistedInjectScoping:OFF -Xep:GuiceAssistedParameters:OFF -Xep:GuiceInjectOnFinalField:OFF -Xep:GuiceNestedCombine:OFF -Xep:IncompatibleArgumentType:OFF -Xep:InjectOnBugCheckers:OFF -Xep:InlineMeInliner:OFF -Xep:InlineMeValidator:OFF -Xep:IsLoggableTagLength:OFF -Xep:JUnit4ClassAnnotationNonStatic:OFF -Xep:JUnit4ClassUsedInJUnit3:OFF -Xep:JUnit4EmptyMethods:OFF -Xep:JUnit4SetUpNotRun:OFF -Xep:JUnit4TearDownNotRun:OFF -Xep:JUnit4TestNotRun:OFF -Xep:JUnit4TestsNotRunWithinEnclosed:OFF -Xep:JUnitParameterMethodNotFound:OFF -Xep:JodaConstructors:OFF -Xep:JodaDateTimeConstants:OFF -Xep:JodaDurationWithMillis:OFF -Xep:JodaInstantWithMillis:OFF -Xep:JodaNewPeriod:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaTimeConverterManager:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF -Xep:LenientFormatStringValidation:OFF -Xep:LiteByteStringUtf8:OFF -Xep:LiteEnumValueOf:OFF -Xep:LiteProtoToString:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MislabeledAndroidString:OFF -Xep:MissingRefasterAnnotation:OFF -Xep:MissingTestCall:OFF -Xep:MixedDescriptors:OFF -Xep:MockIllegalThrows:OFF -Xep:MockNotUsedInProduction:OFF -Xep:MockitoUsage:OFF -Xep:MultimapKeys:OFF -Xep:NonFinalCompileTimeConstant:OFF -Xep:OverridesGuiceInjectableMethod:OFF -Xep:ParametersButNotParameterized:OFF -Xep:ParcelableCreator:OFF -Xep:PreconditionsInvalidPlaceholder:OFF -Xep:PreferInstanceofOverGetKind:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ProtoBuilderReturnValueIgnored:OFF -Xep:ProtoDurationGetSecondsGetNano:OFF -Xep:ProtoStringFieldReferenceEquality:OFF -Xep:ProtoTimestampGetSecondsGetNano:OFF -Xep:ProtoTruthMixedDescriptors:OFF -Xep:ProtocolBufferOrdinal:OFF -Xep:ProvidesMethodOutsideOfModule:OFF -Xep:RectIntersectReturnValueIgnored:OFF -Xep:RestrictedApi:OFF -Xep:RobolectricShadowDirectlyOn:OFF -Xep:RuleNotRun:OFF -Xep:RxReturnValueIgnored:OFF -Xep:SetUnrecognized:OFF -Xep:ShouldHaveEvenArgs:OFF -Xep:StaticMockMember:OFF -Xep:SwigMemoryLeak:OFF -Xep:TestParametersNotInitialized:OFF -Xep:TheoryButNoTheories:OFF -Xep:ThrowIfUncheckedKnownChecked:OFF -Xep:ThrowIfUncheckedKnownUnchecked:OFF -Xep:TreeToString:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthConstantAsserts:OFF -Xep:TruthGetOrDefault:OFF -Xep:TruthIncompatibleType:OFF -Xep:TypeEquals:OFF -Xep:UnnecessaryCopy:OFF -Xep:UnnecessaryMethodInvocationMatcher:OFF -Xep:UseBinds:OFF -Xep:WakelockReleasedDangerously:OFF -Xep:WrongOneof:OFF</errorprone.inapplicable>
     <nullaway.options>-XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,jakarta.annotation.Resource,jakarta.ejb.EJB,jakarta.persistence.PersistenceContext,org.jboss.arquillian.test.api.ArquillianResource -XepOpt:NullAway:CustomInitializerAnnotations=jakarta.annotation.PostConstruct -XepOpt:NullAway:HandleTestAssertionLibraries=true</nullaway.options>
 
     <!-- The simulated clock, disk and network. They lie in the engine's modules, whose tests use them, and only the test kit ships them. -->
@@ -416,12 +418,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.0</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
@@ -430,7 +432,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.argLine} ${short-lived.argLine}</argLine>
             <groups>${unit.tags}</groups>
@@ -441,7 +443,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.argLine} ${short-lived.argLine}</argLine>
             <groups>${server.tags}</groups>
@@ -451,7 +453,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <manifest>
@@ -466,7 +468,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-ejb-plugin</artifactId>
-          <version>3.2.1</version>
+          <version>3.3.0</version>
           <configuration>
             <ejbVersion>4.0</ejbVersion>
             <archive>
@@ -482,7 +484,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-war-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -492,37 +494,37 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-rar-plugin</artifactId>
-          <version>3.0.0</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-antrun-plugin</artifactId>
           <version>3.1.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <version>3.11.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-install-plugin</artifactId>
+          <version>3.2.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-deploy-plugin</artifactId>
+          <version>3.2.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.2.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
-          <version>3.6.0</version>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.0</version>
+          <version>3.9.1</version>
           <executions>
             <!-- Only with -Dtest or -Dit.test: the module that needs all others fails if none has run a test. -->
             <execution>
@@ -550,13 +552,13 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.1</version>
+          <version>3.8.1</version>
         </plugin>
         <!-- The POMs of the release's repository: without a parent, a build or tests. -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.8.0</version>
+          <version>1.10.2</version>
           <configuration>
             <flattenMode>ossrh</flattenMode>
             <pomElements><profiles>remove</profiles></pomElements>
@@ -574,21 +576,22 @@
         <plugin>
           <groupId>io.openliberty.tools</groupId>
           <artifactId>liberty-maven-plugin</artifactId>
-          <version>3.12.0</version>
+          <version>3.12.4</version>
         </plugin>
         <plugin>
           <groupId>io.smallrye</groupId>
           <artifactId>jandex-maven-plugin</artifactId>
-          <version>3.5.3</version>
+          <version>3.6.0</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>2.46.1</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
+              <!-- Version 2 has another layout, and would rewrite half of the sources. -->
               <googleJavaFormat>
-                <version>1.27.0</version>
+                <version>1.36.1</version>
                 <style>AOSP</style>
               </googleJavaFormat>
               <removeUnusedImports/>
@@ -625,9 +628,27 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>tool-versions</id>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion><version>${maven.compiler.release}</version></requireJavaVersion>
+                <requireMavenVersion><version>3.10</version></requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>properties-maven-plugin</artifactId>
-        <version>1.3.1</version>
+        <version>1.5.0</version>
         <inherited>false</inherited>
         <executions>
           <execution>

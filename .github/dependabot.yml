@@ -11,8 +11,7 @@ updates:
       # The oldest supported servers decide these versions.
       - dependency-name: "jakarta.*"
       - dependency-name: "org.eclipse.microprofile.*"
-      # Later versions do not run on JDK 17.
-      - dependency-name: com.google.errorprone:error_prone_core
+      - dependency-name: "io.opentelemetry:*"
   - package-ecosystem: npm
     directory: /mpreg-web
     schedule:

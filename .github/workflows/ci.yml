@@ -30,7 +30,7 @@ jobs:
     timeout-minutes: 120
     # .ci/install names the packages of Debian. The init process reaps the servers that tests kill.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=1g
     env:
       LANG: C.UTF-8
@@ -41,14 +41,15 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - name: Install Maven
-        run: apt-get update && apt-get install -y --no-install-recommends maven
-      # The last version is the default.
+        env:
+          MAVEN: 3.10.3
+        run: |
+          curl -fsSL "https://archive.apache.org/dist/maven/maven-3/$MAVEN/binaries/apache-maven-$MAVEN-bin.tar.gz" | tar -xzC /opt
+          echo "/opt/apache-maven-$MAVEN/bin" >>"$GITHUB_PATH"
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: |
-            25
-            17
+          java-version: 25
       - uses: actions/cache@v4
         with:
           path: /root/.m2/repository
@@ -59,7 +60,7 @@ jobs:
       - name: .ci/run ${{ matrix.part }}
         run: |
           git config --global --add safe.directory "$PWD"
-          JAVA25_HOME=$JAVA_HOME_25_X64 .ci/run ${{ matrix.part }}
+          .ci/run ${{ matrix.part }}
       - uses: actions/upload-artifact@v4
         if: failure() || cancelled()
         with:

@@ -12,7 +12,7 @@
   <name>MPREG :: Tests of the Helm chart and the containers</name>
 
   <properties>
-    <fabric8.version>7.3.1</fabric8.version>
+    <fabric8.version>8.0.0</fabric8.version>
   </properties>
 
   <dependencies>
@@ -38,7 +38,7 @@
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
-      <version>2.19.0</version>
+      <version>2.23.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>

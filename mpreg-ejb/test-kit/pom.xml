@@ -101,7 +101,7 @@
     <dependency>
       <groupId>org.jboss.logging</groupId>
       <artifactId>jboss-logging</artifactId>
-      <version>3.6.1.Final</version>
+      <version>3.6.3.Final</version>
     </dependency>
     <dependency>
       <groupId>io.agroal</groupId>

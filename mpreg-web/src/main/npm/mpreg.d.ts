@@ -1,4 +1,17 @@
 /**
+ * MPREG for browsers, and for everything else that has a WebSocket: topics, queues, calls, workflows, cache, locks, counters
+ * and schedules of a node over one connection. It reconnects by itself and restores subscriptions, consumers and functions.
+ *
+ *     import { connect } from "/mpreg/mpreg.js";
+ *     const mpreg = await connect();
+ *     await mpreg.subscribe(["orders.#"], (message) => console.log(message.topic, message.payload));
+ *     await mpreg.publish("orders.eu.placed", { id: 17 });
+ *
+ * The protocol is `mpreg.v1.json`, see docs/reference/wire.md. No dependencies.
+ *
+ * @module mpreg
+ */
+/**
  * Runs an action under a correlation id. Requests before its first `await` carry the id, unless they have their own.
  * Callbacks of subscriptions, consumers and functions run under the id of their message or call. After an `await`, call
  * this again, or give `correlationId` among the options.
@@ -8,34 +21,9 @@
  * @param {() => T} action
  * @returns {T} the action's result
  */
-export function correlated<T>(correlationId: string | undefined, action: () => T): T;
-/**
- * Returns commands of which each follows the one before it.
- *
- * @param {...(Command | Command[])} commands
- * @returns {Command[]}
- */
-export function inOrder(...commands: (Command | Command[])[]): Command[];
-/**
- * Connects to a node; resolves once the first connection is open.
- *
- * @param {string|URL} [url] `ws://HOST:PORT/mpreg/ws`; the node that this module came from unless given
- * @param {Options} [options]
- * @returns {Promise<Mpreg>}
- */
-export function connect(url?: string | URL, options?: Options): Promise<Mpreg>;
-/**
- * Fetches a ticket for the user of this page from the node that served this module. Pass this function as
- * option `ticket`, or `() => ticket({ token })` with the current token.
- *
- * @param {{token?: string}} [options] a bearer token, in place of the browser's own credentials
- * @returns {Promise<string>}
- */
-export function ticket({ token }?: {
-    token?: string;
-}): Promise<string>;
+export declare function correlated<T>(correlationId: string | undefined, action: () => T): T;
 /** The topics of the node's events: `controlTopics.queueDlq("orders.eu")`. A value that is left out gives a wildcard. */
-export const controlTopics: Readonly<{
+export declare const controlTopics: Readonly<{
     rpcCommandStarted: (...values: any[]) => any;
     rpcCommandProgress: (...values: any[]) => any;
     rpcCommandCompleted: (...values: any[]) => any;
@@ -75,7 +63,7 @@ export const controlTopics: Readonly<{
  * References, which may stand anywhere in the arguments of a command and make it wait for their value. Those to events take the
  * options `field`, a path into the value, and `timeoutMs`. An event that is left out means any.
  */
-export const ref: Readonly<{
+export declare const ref: Readonly<{
     /** The result of a command, or a part of it: `ref.to("order.lines[0]")`. @param {string} path */
     to: (path: string) => {
         $ref: string;
@@ -116,6 +104,433 @@ export const ref: Readonly<{
         timeoutMs: any;
     };
 }>;
+/**
+ * Returns commands of which each follows the one before it.
+ *
+ * @param {...(Command | Command[])} commands
+ * @returns {Command[]}
+ */
+export declare function inOrder(...commands: (Command | Command[])[]): Command[];
+export type Options = {
+    /**
+     * the name of the application, for the node
+     */
+    client?: string;
+    /**
+     * the release that the program was written for; "0.4" unless set. It sets the
+     * defaults of the next nine options, see docs/reference/editions.md
+     */
+    compatibility?: "0.2" | "0.3" | "0.4" | "0.5" | "0.6";
+    /**
+     * whether a persistent name stops refusing publishers after a day without a subscriber
+     */
+    namesYield?: boolean;
+    /**
+     * whether consecutive steps that wait for the same pattern need an event each
+     */
+    oneEventEach?: boolean;
+    /**
+     * whether a workflow is refused while an absent node may have its id
+     */
+    strictIds?: boolean;
+    /**
+     * whether a workflow's `timeoutMs` limits each step, and not all together
+     */
+    stepTimeouts?: boolean;
+    /**
+     * whether a step that fails without a refusal is tried again and then waits for an operator
+     */
+    undoOnPurpose?: boolean;
+    /**
+     * whether a workflow's result stays for its whole time, however many others end
+     */
+    keepResults?: boolean;
+    /**
+     * whether the arguments of `invoke` are always data
+     */
+    typedReferences?: boolean;
+    /**
+     * whether a message that a consumer, persistent subscriber or function by topic rejects gets 20 tries over a day
+     */
+    longRetries?: boolean;
+    /**
+     * whether a secured node lets only this user call a function that is not `exported`
+     */
+    privateFunctions?: boolean;
+    /**
+     * the request timeout; 30 000 unless set
+     */
+    timeoutMs?: number;
+    /**
+     * the time that a request waits for a connection; 10 000 unless set
+     */
+    patienceMs?: number;
+    /**
+     * the time between two pings; 20 000 unless set
+     */
+    heartbeatMs?: number;
+    /**
+     * the wait before the first new attempt to connect; 200 unless set
+     */
+    firstRetryMs?: number;
+    /**
+     * the longest such wait; 10 000 unless set
+     */
+    longestRetryMs?: number;
+    /**
+     * the limit of requests in flight; 10 000 unless set
+     */
+    openRequests?: number;
+    /**
+     * the login at a secured node, with `password`
+     */
+    user?: string;
+    password?: string;
+    /**
+     * a bearer token in place of these, or a function that gives the current one
+     */
+    token?: string | (() => string | Promise<string>);
+    /**
+     * gets a ticket for each connection, where the node is secured: {@link ticket}
+     */
+    ticket?: () => Promise<string>;
+    /**
+     * the WebSocket to use, where there is no global one
+     */
+    WebSocket?: new (url: string, protocols: string[]) => object;
+    /**
+     * reads a frame; `JSON.parse` unless set, which rounds numbers of more than 15 digits
+     */
+    parse?: (text: string) => any;
+};
+export type Message = {
+    subscription: string;
+    topic: string;
+    payload: any;
+    headers: Record<string, string>;
+    messageId: string;
+    /**
+     * ISO-8601
+     */
+    timestamp: string;
+    /**
+     * whether it came from the backlog
+     */
+    replayed: boolean;
+};
+export type Delivery = {
+    queue: string;
+    messageId: string;
+    topic: string | null;
+    payload: any;
+    headers: Record<string, string>;
+    /**
+     * 1 for the first one
+     */
+    attempt: number;
+    /**
+     * whether a consumer may have had the message before
+     */
+    redelivered: boolean;
+    timestamp: string;
+    /**
+     * its place in a stream
+     */
+    offset?: number;
+    /**
+     * in a stream, a number that changes when the group is moved: a repeat within one epoch is a redelivery
+     */
+    epoch?: number;
+    /**
+     * the messages of a stream that the group has lost since its last delivery; 0 if none
+     */
+    missed: number;
+    /**
+     * acknowledges it; false if it was settled before
+     */
+    ack: () => Promise<boolean>;
+    /**
+     * rejects it
+     */
+    nack: (refusal?: {
+        action?: "REQUEUE" | "DELAY" | "DEAD_LETTER" | "RELEASE";
+        delayMs?: number;
+        reason?: string;
+        exception?: {
+            type: string;
+            stack: string;
+        };
+    }) => Promise<any>;
+    /**
+     * allows more time
+     */
+    extend: (ms: number) => Promise<any>;
+};
+export type PullConsumer = {
+    id: string;
+    /**
+     * resolves as soon as
+     * there is a message, with up to `max` (1 unless set); empty if the node had none within `waitMs` (0 unless set). One at a time
+     */
+    take: (options?: {
+        max?: number;
+        waitMs?: number;
+        signal?: AbortSignal;
+    }) => Promise<Delivery[]>;
+    /**
+     * as for `consume`
+     */
+    ended: Promise<MpregError | null>;
+    /**
+     * rejects an open take with MPREG-1005
+     */
+    close: () => Promise<boolean>;
+};
+export type Position = "FIRST" | "NEXT" | {
+    offset: number;
+} | {
+    time: Date | string | number;
+};
+export type StreamPage = {
+    messages: {
+        offset: number;
+        messageId: string;
+        topic?: string;
+        payload: any;
+        headers: Record<string, string>;
+        timestamp: string;
+    }[];
+    /**
+     * the offset at which the following page begins
+     */
+    next: number;
+    adjusted: boolean;
+};
+export type EventOptions = {
+    field?: string;
+    timeoutMs?: number;
+};
+export type Command = {
+    /**
+     * unique in its request
+     */
+    name: string;
+    function: string;
+    /**
+     * may hold references at any depth: {@link ref}
+     */
+    args?: any[];
+    kwargs?: Record<string, any>;
+    /**
+     * the commands that must succeed first, besides those that its arguments refer to
+     */
+    follows?: string[];
+    /**
+     * the time that it waits after all its commands and events
+     */
+    delayMs?: number;
+    /**
+     * the earliest time of its start
+     */
+    notBefore?: Date | string;
+    /**
+     * its tries, the first included; `on` names types or codes
+     */
+    retry?: {
+        attempts: number;
+        backoffMs?: number;
+        on?: string[];
+    };
+    /**
+     * a workflow skips it unless an earlier result fits: `{field: "check.risk", less: 3}`
+     */
+    when?: object | object[];
+    /**
+     * undoes it if its submitted request fails
+     */
+    compensate?: {
+        function: string;
+        args?: any[];
+        kwargs?: Record<string, any>;
+    };
+};
+export type WorkflowState = "WAITING" | "RUNNING" | "COMPENSATING" | "SUCCEEDED" | "FAILED" | "COMPENSATED" | "CANCELLED";
+export type Result = {
+    requestId: string;
+    state: WorkflowState;
+    /**
+     * the values of the commands that no other depends on
+     */
+    results: Record<string, any>;
+    outcomes: Record<string, {
+        status: string;
+        value?: any;
+        error?: {
+            code: string;
+            message: string;
+            type?: string;
+            refusal?: boolean;
+        };
+    }>;
+    compensations?: Result["outcomes"];
+    successRate: number;
+};
+export type WorkflowInfo = {
+    requestId: string;
+    state: WorkflowState;
+    /**
+     * whether it needs an operator
+     */
+    stuck: boolean;
+    functions: string[];
+    owner: string;
+    node: string;
+    submittedAt: string;
+    endedAt?: string;
+};
+export type StepCall = {
+    function: string;
+    state: string;
+    failures: number;
+    stuck: boolean;
+    error?: string;
+    dueAt?: string;
+};
+export type Step = {
+    name: string;
+    level: number;
+    dependsOn: string[];
+    awaits: string[];
+    call: StepCall;
+    compensation?: StepCall;
+};
+export type Invocation = {
+    args: any[];
+    kwargs: Record<string, any>;
+    function: string;
+    version: string;
+    command: string;
+    requestId: string;
+    idempotencyKey: string;
+    /**
+     * the authenticated caller
+     */
+    principal?: string;
+    /**
+     * the caller's roles
+     */
+    roles?: string[];
+    /**
+     * the call's context; give it to what you publish after an `await`
+     */
+    headers?: Record<string, string>;
+    /**
+     * the remaining time on arrival
+     */
+    deadlineMs: number;
+    /**
+     * aborted when the caller gives up
+     */
+    signal: AbortSignal;
+    /**
+     * reports progress
+     */
+    progress: (percent: number, step?: string) => Promise<any>;
+};
+export type WarmUp = {
+    /**
+     * the number of distinct keys
+     */
+    keys: number;
+    /**
+     * the number of keys loaded
+     */
+    loaded: number;
+    /**
+     * the number of keys that already had a value
+     */
+    present: number;
+    /**
+     * the error of each key that failed
+     */
+    failures: Record<string, any>;
+};
+export type Registration = {
+    id: string;
+    /**
+     * ends the registration
+     */
+    close: () => Promise<any>;
+};
+export type Long = number | bigint;
+export type FencedLock = {
+    name: string;
+    /**
+     * rises with every grant, so that a database can refuse a former holder
+     */
+    fence: Long;
+    /**
+     * reads the clock, so it is right even where timers are late, as in a hidden tab
+     */
+    held: boolean;
+    /**
+     * aborted when the lock is lost or closed; its `reason` is an {@link MpregError}
+     */
+    signal: AbortSignal;
+    /**
+     * releases the lock, and never rejects; false if the node did not confirm a release
+     */
+    close: () => Promise<boolean>;
+};
+export type LockOptions = {
+    /**
+     * the time for which the lock outlasts a holder that is gone; 10 000 unless set
+     */
+    ttlMs?: number;
+    /**
+     * the time to wait for the lock, which may be `Infinity`
+     */
+    waitMs?: number;
+    /**
+     * ends the wait
+     */
+    signal?: AbortSignal;
+};
+export type Schedule = {
+    /**
+     * its name
+     */
+    schedule: string;
+    /**
+     * five fields, or six with seconds
+     */
+    cron?: string;
+    /**
+     * an interval, in place of `cron`
+     */
+    everyMs?: number;
+    /**
+     * that of `cron`, such as `Europe/Berlin`; UTC unless set
+     */
+    zone?: string;
+    /**
+     * gets one message for each due time
+     */
+    queue?: string;
+    /**
+     * in place of `queue`
+     */
+    topic?: string;
+    payload?: any;
+    /**
+     * the due times that are sent after an outage; "ONCE" unless set
+     */
+    missed?: "SKIP" | "ONCE" | "ALL";
+    /**
+     * for a due time while the previous message is unfinished; "ALLOW" unless set
+     */
+    overlap?: "SKIP" | "ALLOW";
+};
 /**
  * @typedef {object} Options
  * @property {string} [client] the name of the application, for the node
@@ -291,31 +706,50 @@ export const ref: Readonly<{
  * @property {"SKIP"|"ALLOW"} [overlap] for a due time while the previous message is unfinished; "ALLOW" unless set
  */
 /** A refusal by the node, or a failure to reach it. */
-export class MpregError extends Error {
+export declare class MpregError extends Error {
+    code: string;
+    details: Record<string, any>;
     /**
      * @param {string} code a stable code such as `MPREG-1404`
      * @param {string} message
      * @param {Record<string, any>} [details]
      */
     constructor(code: string, message: string, details?: Record<string, any>);
-    code: string;
-    details: Record<string, any>;
 }
 /**
  * A function's refusal for a business reason. The function throws it, and {@link Mpreg#invoke} rejects with it. It does not count
  * against the function's health, and is tried again only if `retry.on` names its type.
  */
-export class MpregRefusal extends MpregError {
+export declare class MpregRefusal extends MpregError {
+    type: string;
+    reason: string;
     /**
      * @param {string} type the kind of refusal, such as `CardDeclined`
      * @param {string} [reason]
      */
     constructor(type: string, reason?: string);
-    type: string;
-    reason: string;
 }
+/**
+ * Connects to a node; resolves once the first connection is open.
+ *
+ * @param {string|URL} [url] `ws://HOST:PORT/mpreg/ws`; the node that this module came from unless given
+ * @param {Options} [options]
+ * @returns {Promise<Mpreg>}
+ */
+export declare function connect(url?: string | URL, options?: Options): Promise<Mpreg>;
+/**
+ * Fetches a ticket for the user of this page from the node that served this module. Pass this function as
+ * option `ticket`, or `() => ticket({ token })` with the current token.
+ *
+ * @param {{token?: string}} [options] a bearer token, in place of the browser's own credentials
+ * @returns {Promise<string>}
+ */
+export declare function ticket({ token }?: {
+    token?: string;
+}): Promise<string>;
 /** A client of one node. Make it with {@link connect}. */
-export class Mpreg {
+export declare class Mpreg {
+    #private;
     constructor(url: any, options: any);
     /** `connecting`, `connected` or `closed`. */
     get state(): string;
@@ -1174,437 +1608,4 @@ export class Mpreg {
      * @param {"OPEN"|"RESET"} action
      */
     federationBreaker(cluster: string, action: "OPEN" | "RESET"): Promise<void>;
-    #private;
 }
-export type Options = {
-    /**
-     * the name of the application, for the node
-     */
-    client?: string;
-    /**
-     * the release that the program was written for; "0.4" unless set. It sets the
-     * defaults of the next nine options, see docs/reference/editions.md
-     */
-    compatibility?: "0.2" | "0.3" | "0.4" | "0.5" | "0.6";
-    /**
-     * whether a persistent name stops refusing publishers after a day without a subscriber
-     */
-    namesYield?: boolean;
-    /**
-     * whether consecutive steps that wait for the same pattern need an event each
-     */
-    oneEventEach?: boolean;
-    /**
-     * whether a workflow is refused while an absent node may have its id
-     */
-    strictIds?: boolean;
-    /**
-     * whether a workflow's `timeoutMs` limits each step, and not all together
-     */
-    stepTimeouts?: boolean;
-    /**
-     * whether a step that fails without a refusal is tried again and then waits for an operator
-     */
-    undoOnPurpose?: boolean;
-    /**
-     * whether a workflow's result stays for its whole time, however many others end
-     */
-    keepResults?: boolean;
-    /**
-     * whether the arguments of `invoke` are always data
-     */
-    typedReferences?: boolean;
-    /**
-     * whether a message that a consumer, persistent subscriber or function by topic rejects gets 20 tries over a day
-     */
-    longRetries?: boolean;
-    /**
-     * whether a secured node lets only this user call a function that is not `exported`
-     */
-    privateFunctions?: boolean;
-    /**
-     * the request timeout; 30 000 unless set
-     */
-    timeoutMs?: number;
-    /**
-     * the time that a request waits for a connection; 10 000 unless set
-     */
-    patienceMs?: number;
-    /**
-     * the time between two pings; 20 000 unless set
-     */
-    heartbeatMs?: number;
-    /**
-     * the wait before the first new attempt to connect; 200 unless set
-     */
-    firstRetryMs?: number;
-    /**
-     * the longest such wait; 10 000 unless set
-     */
-    longestRetryMs?: number;
-    /**
-     * the limit of requests in flight; 10 000 unless set
-     */
-    openRequests?: number;
-    /**
-     * the login at a secured node, with `password`
-     */
-    user?: string;
-    password?: string;
-    /**
-     * a bearer token in place of these, or a function that gives the current one
-     */
-    token?: string | (() => string | Promise<string>);
-    /**
-     * gets a ticket for each connection, where the node is secured: {@link ticket}
-     */
-    ticket?: () => Promise<string>;
-    /**
-     * the WebSocket to use, where there is no global one
-     */
-    WebSocket?: new (url: string, protocols: string[]) => object;
-    /**
-     * reads a frame; `JSON.parse` unless set, which rounds numbers of more than 15 digits
-     */
-    parse?: (text: string) => any;
-};
-export type Message = {
-    subscription: string;
-    topic: string;
-    payload: any;
-    headers: Record<string, string>;
-    messageId: string;
-    /**
-     * ISO-8601
-     */
-    timestamp: string;
-    /**
-     * whether it came from the backlog
-     */
-    replayed: boolean;
-};
-export type Delivery = {
-    queue: string;
-    messageId: string;
-    topic: string | null;
-    payload: any;
-    headers: Record<string, string>;
-    /**
-     * 1 for the first one
-     */
-    attempt: number;
-    /**
-     * whether a consumer may have had the message before
-     */
-    redelivered: boolean;
-    timestamp: string;
-    /**
-     * its place in a stream
-     */
-    offset?: number;
-    /**
-     * in a stream, a number that changes when the group is moved: a repeat within one epoch is a redelivery
-     */
-    epoch?: number;
-    /**
-     * the messages of a stream that the group has lost since its last delivery; 0 if none
-     */
-    missed: number;
-    /**
-     * acknowledges it; false if it was settled before
-     */
-    ack: () => Promise<boolean>;
-    /**
-     * rejects it
-     */
-    nack: (refusal?: {
-        action?: "REQUEUE" | "DELAY" | "DEAD_LETTER" | "RELEASE";
-        delayMs?: number;
-        reason?: string;
-        exception?: {
-            type: string;
-            stack: string;
-        };
-    }) => Promise<any>;
-    /**
-     * allows more time
-     */
-    extend: (ms: number) => Promise<any>;
-};
-export type PullConsumer = {
-    id: string;
-    /**
-     * resolves as soon as
-     * there is a message, with up to `max` (1 unless set); empty if the node had none within `waitMs` (0 unless set). One at a time
-     */
-    take: (options?: {
-        max?: number;
-        waitMs?: number;
-        signal?: AbortSignal;
-    }) => Promise<Delivery[]>;
-    /**
-     * as for `consume`
-     */
-    ended: Promise<MpregError | null>;
-    /**
-     * rejects an open take with MPREG-1005
-     */
-    close: () => Promise<boolean>;
-};
-/**
- * A place in a stream. One outside the retained messages becomes the nearest, and the result has `adjusted: true`.
- */
-export type Position = "FIRST" | "NEXT" | {
-    offset: number;
-} | {
-    time: Date | string | number;
-};
-export type StreamPage = {
-    messages: {
-        offset: number;
-        messageId: string;
-        topic?: string;
-        payload: any;
-        headers: Record<string, string>;
-        timestamp: string;
-    }[];
-    /**
-     * the offset at which the following page begins
-     */
-    next: number;
-    adjusted: boolean;
-};
-export type EventOptions = {
-    field?: string;
-    timeoutMs?: number;
-};
-/**
- * One call within a request. `rpc.call` in docs/reference/wire.md lists its other fields.
- */
-export type Command = {
-    /**
-     * unique in its request
-     */
-    name: string;
-    function: string;
-    /**
-     * may hold references at any depth: {@link ref}
-     */
-    args?: any[];
-    kwargs?: Record<string, any>;
-    /**
-     * the commands that must succeed first, besides those that its arguments refer to
-     */
-    follows?: string[];
-    /**
-     * the time that it waits after all its commands and events
-     */
-    delayMs?: number;
-    /**
-     * the earliest time of its start
-     */
-    notBefore?: Date | string;
-    /**
-     * its tries, the first included; `on` names types or codes
-     */
-    retry?: {
-        attempts: number;
-        backoffMs?: number;
-        on?: string[];
-    };
-    /**
-     * a workflow skips it unless an earlier result fits: `{field: "check.risk", less: 3}`
-     */
-    when?: object | object[];
-    /**
-     * undoes it if its submitted request fails
-     */
-    compensate?: {
-        function: string;
-        args?: any[];
-        kwargs?: Record<string, any>;
-    };
-};
-export type WorkflowState = "WAITING" | "RUNNING" | "COMPENSATING" | "SUCCEEDED" | "FAILED" | "COMPENSATED" | "CANCELLED";
-export type Result = {
-    requestId: string;
-    state: WorkflowState;
-    /**
-     * the values of the commands that no other depends on
-     */
-    results: Record<string, any>;
-    outcomes: Record<string, {
-        status: string;
-        value?: any;
-        error?: {
-            code: string;
-            message: string;
-            type?: string;
-            refusal?: boolean;
-        };
-    }>;
-    compensations?: Result["outcomes"];
-    successRate: number;
-};
-export type WorkflowInfo = {
-    requestId: string;
-    state: WorkflowState;
-    /**
-     * whether it needs an operator
-     */
-    stuck: boolean;
-    functions: string[];
-    owner: string;
-    node: string;
-    submittedAt: string;
-    endedAt?: string;
-};
-export type StepCall = {
-    function: string;
-    state: string;
-    failures: number;
-    stuck: boolean;
-    error?: string;
-    dueAt?: string;
-};
-export type Step = {
-    name: string;
-    level: number;
-    dependsOn: string[];
-    awaits: string[];
-    call: StepCall;
-    compensation?: StepCall;
-};
-export type Invocation = {
-    args: any[];
-    kwargs: Record<string, any>;
-    function: string;
-    version: string;
-    command: string;
-    requestId: string;
-    idempotencyKey: string;
-    /**
-     * the authenticated caller
-     */
-    principal?: string;
-    /**
-     * the caller's roles
-     */
-    roles?: string[];
-    /**
-     * the call's context; give it to what you publish after an `await`
-     */
-    headers?: Record<string, string>;
-    /**
-     * the remaining time on arrival
-     */
-    deadlineMs: number;
-    /**
-     * aborted when the caller gives up
-     */
-    signal: AbortSignal;
-    /**
-     * reports progress
-     */
-    progress: (percent: number, step?: string) => Promise<any>;
-};
-export type WarmUp = {
-    /**
-     * the number of distinct keys
-     */
-    keys: number;
-    /**
-     * the number of keys loaded
-     */
-    loaded: number;
-    /**
-     * the number of keys that already had a value
-     */
-    present: number;
-    /**
-     * the error of each key that failed
-     */
-    failures: Record<string, any>;
-};
-export type Registration = {
-    id: string;
-    /**
-     * ends the registration
-     */
-    close: () => Promise<any>;
-};
-/**
- * A whole number of 64 bits: a `number` up to 2^53 - 1, and a `bigint` beyond.
- */
-export type Long = number | bigint;
-/**
- * A lock that this client holds and renews.
- */
-export type FencedLock = {
-    name: string;
-    /**
-     * rises with every grant, so that a database can refuse a former holder
-     */
-    fence: Long;
-    /**
-     * reads the clock, so it is right even where timers are late, as in a hidden tab
-     */
-    held: boolean;
-    /**
-     * aborted when the lock is lost or closed; its `reason` is an {@link MpregError}
-     */
-    signal: AbortSignal;
-    /**
-     * releases the lock, and never rejects; false if the node did not confirm a release
-     */
-    close: () => Promise<boolean>;
-};
-export type LockOptions = {
-    /**
-     * the time for which the lock outlasts a holder that is gone; 10 000 unless set
-     */
-    ttlMs?: number;
-    /**
-     * the time to wait for the lock, which may be `Infinity`
-     */
-    waitMs?: number;
-    /**
-     * ends the wait
-     */
-    signal?: AbortSignal;
-};
-export type Schedule = {
-    /**
-     * its name
-     */
-    schedule: string;
-    /**
-     * five fields, or six with seconds
-     */
-    cron?: string;
-    /**
-     * an interval, in place of `cron`
-     */
-    everyMs?: number;
-    /**
-     * that of `cron`, such as `Europe/Berlin`; UTC unless set
-     */
-    zone?: string;
-    /**
-     * gets one message for each due time
-     */
-    queue?: string;
-    /**
-     * in place of `queue`
-     */
-    topic?: string;
-    payload?: any;
-    /**
-     * the due times that are sent after an outage; "ONCE" unless set
-     */
-    missed?: "SKIP" | "ONCE" | "ALL";
-    /**
-     * for a due time while the previous message is unfinished; "ALLOW" unless set
-     */
-    overlap?: "SKIP" | "ALLOW";
-};

@@ -17,7 +17,7 @@
     <http.port>9080</http.port>
     <!-- The profile is named after Maven's goal, so liberty:dev and wildfly:dev have dev, and no package does. -->
     <config.profile>${mojo.goal}</config.profile>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
@@ -100,12 +100,12 @@
   <build>
     <finalName>shop</finalName>
     <plugins>
-      <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.14.0</version></plugin>
-      <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version></plugin>
-      <plugin><artifactId>maven-war-plugin</artifactId><version>3.4.0</version></plugin>
+      <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
+      <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version></plugin>
+      <plugin><artifactId>maven-war-plugin</artifactId><version>3.5.1</version></plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <executions>
           <execution>
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
@@ -142,7 +142,7 @@
           <plugin>
             <groupId>io.openliberty.tools</groupId>
             <artifactId>liberty-maven-plugin</artifactId>
-            <version>3.12.0</version>
+            <version>3.12.4</version>
             <configuration>
               <runtimeArtifact>
                 <groupId>io.openliberty</groupId>
@@ -226,7 +226,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-dependency-plugin</artifactId>
-            <version>3.8.1</version>
+            <version>3.11.0</version>
             <executions>
               <execution>
                 <phase>package</phase>
@@ -264,7 +264,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.5.0</version>
+            <version>3.11.0</version>
             <executions>
               <execution>
                 <id>install-mpreg</id>
@@ -280,7 +280,7 @@
           <plugin>
             <groupId>org.wildfly.plugins</groupId>
             <artifactId>wildfly-maven-plugin</artifactId>
-            <version>5.1.5.Final</version>
+            <version>6.0.1.Final</version>
             <configuration>
               <jbossHome>${server.home}</jbossHome>
               <startupTimeout>180</startupTimeout>

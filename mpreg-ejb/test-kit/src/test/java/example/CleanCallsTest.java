@@ -32,6 +32,7 @@ class CleanCallsTest {
 
         @MpregConsumer(queue = "consumer")
         @MpregSubscribe("subscriber")
+        @SuppressWarnings("ReferenceEquality") // the same instance
         public void work(int order) {
             allSent.join();
             Thread thread = Thread.currentThread();

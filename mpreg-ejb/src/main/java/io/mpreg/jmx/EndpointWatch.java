@@ -178,7 +178,7 @@ public final class EndpointWatch implements AutoCloseable {
      */
     private static boolean waitsForBean(Thread reader) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        ThreadInfo waiting = threads.getThreadInfo(reader.getId());
+        ThreadInfo waiting = threads.getThreadInfo(reader.threadId());
         ThreadInfo owner =
                 waiting == null || waiting.getLockOwnerId() < 0
                         ? null

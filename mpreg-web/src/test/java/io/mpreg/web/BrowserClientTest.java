@@ -26,7 +26,7 @@ class BrowserClientTest {
 
     @Test
     void speaksTheProtocolToAScriptedNode(@TempDir Path folder) throws Exception {
-        assertThat(hasNode()).as("Node.js 20 or newer is on the PATH").isTrue();
+        assertThat(hasNode()).as("Node.js 26 or newer is on the PATH").isTrue();
         copy(Path.of("src/main/webapp/mpreg.js"), folder.resolve("mpreg.mjs"));
         copy(Path.of("src/main/webapp/console/position.js"), folder.resolve("position.mjs"));
         copy(Path.of("src/main/webapp/console/settings.js"), folder.resolve("settings.mjs"));

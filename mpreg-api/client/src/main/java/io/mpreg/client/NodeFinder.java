@@ -67,6 +67,7 @@ public final class NodeFinder implements AutoCloseable {
     }
 
     /** Returns a client if there is a node. It stays the same object as long as the node runs. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     public Optional<MpregClient> current() {
         MpregNode node = NodeRegistry.current().orElse(null);
         if (node == null) {
@@ -127,6 +128,7 @@ public final class NodeFinder implements AutoCloseable {
     }
 
     /** Returns whether there is a node that has yet to join its cluster after its start. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     public boolean isJoining() {
         MpregClient client = current().orElse(null);
         return client != null
@@ -139,6 +141,7 @@ public final class NodeFinder implements AutoCloseable {
     }
 
     /* One client for each node, because only its creator may use a temporary queue. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private synchronized MpregClient follow(MpregNode node) {
         if (attached == null || attached.node != node) {
             attached = new Attached(node, node.as(identity).client(application, Codecs.plain()));

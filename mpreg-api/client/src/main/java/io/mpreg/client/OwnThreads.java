@@ -2,7 +2,6 @@ package io.mpreg.client;
 
 import io.mpreg.concurrent.WorkerPool;
 import io.mpreg.wire.Millis;
-import java.security.PrivilegedAction;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -48,12 +47,13 @@ final class OwnThreads implements ClientThreads {
      * The creating thread may belong to another application or to the node. What a thread inherits
      * from it would keep their classes in memory, so it inherits nothing.
      */
-    @SuppressWarnings(
-            "removal") // up to Java 23, nothing else drops the creator's protection domains
     private Thread daemon(Runnable work, String name) {
-        PrivilegedAction<Thread> create = () -> new Thread(null, work, name, 0, false);
-        Thread thread = java.security.AccessController.doPrivileged(create);
-        thread.setDaemon(true);
+        Thread thread =
+                Thread.ofPlatform()
+                        .name(name)
+                        .daemon()
+                        .inheritInheritableThreadLocals(false)
+                        .unstarted(work);
         thread.setContextClassLoader(loader);
         return thread;
     }

@@ -116,23 +116,21 @@ final class ThreadActivity {
          * One call for all threads, because OpenJ9 stops the whole JVM for each. Where the JVM cannot
          * tell, a thread too many is better than a task that never runs.
          */
-        @SuppressWarnings("deprecation") // Thread.threadId needs Java 19
         static Set<Thread> computing(List<Thread> runnable) {
             if (THREADS == null || runnable.isEmpty()) {
                 return Set.of();
             }
             ThreadInfo[] infos =
-                    THREADS.getThreadInfo(runnable.stream().mapToLong(Thread::getId).toArray());
+                    THREADS.getThreadInfo(runnable.stream().mapToLong(Thread::threadId).toArray());
             return IntStream.range(0, infos.length)
                     .filter(i -> infos[i] != null && !infos[i].isInNative())
                     .mapToObj(runnable::get)
                     .collect(Collectors.toSet());
         }
 
-        @SuppressWarnings("deprecation") // likewise
         static long processorTime(Thread thread) {
             return THREADS != null && THREADS.isThreadCpuTimeSupported()
-                    ? THREADS.getThreadCpuTime(thread.getId())
+                    ? THREADS.getThreadCpuTime(thread.threadId())
                     : 0;
         }
     }

@@ -215,7 +215,7 @@ final class ObservedWorkers implements Executor, AutoCloseable {
     /* A thread that waits for a monitor is at work only while the owner of that monitor is. */
     private Thread.State stateOf(Thread thread) {
         Thread.State state = thread.getState();
-        long id = thread.getId();
+        long id = thread.threadId();
         for (int owners = 0;
                 state == Thread.State.BLOCKED && id > 0 && owners < MAX_OWNERS;
                 owners++) {
@@ -224,7 +224,7 @@ final class ObservedWorkers implements Executor, AutoCloseable {
             long owner = id;
             if (info == null
                     || lastSeenAtWork.keySet().stream()
-                            .anyMatch(one -> one.getId() == owner && isReleased(one))) {
+                            .anyMatch(one -> one.threadId() == owner && isReleased(one))) {
                 return Thread.State.RUNNABLE;
             }
             state = info.getThreadState();
@@ -255,6 +255,7 @@ final class ObservedWorkers implements Executor, AutoCloseable {
     }
 
     /** Returns whether a thread is still in the wait that had a certain blocker. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     static boolean stillWaits(Thread thread, Object blocker) {
         return !(blocker instanceof ForkJoinPool.ManagedBlocker wait && wait.isReleasable())
                 && LockSupport.getBlocker(thread) == blocker;

@@ -29,6 +29,7 @@ record TransactionEntityManager(EntityManagerFactory factory) implements Invocat
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // the same instance
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
             throws Throwable {
         String name = method.getName();

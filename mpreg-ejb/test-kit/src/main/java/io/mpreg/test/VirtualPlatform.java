@@ -151,6 +151,7 @@ final class VirtualPlatform implements AutoCloseable {
                 .anyMatch(frame -> frame.getClassName().equals(CallsInFlight.class.getName()));
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private synchronized boolean skip(Thread test) {
         Object wait = LockSupport.getBlocker(test);
         if (wait == null || wait == lastStop || !workers.atRest()) {

@@ -114,6 +114,7 @@ record WatchedClient(Object target, HandlerWatch watch) implements InvocationHan
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private static @Nullable Object call(
             Object proxy, Object target, Method method, Object @Nullable [] arguments)
             throws Throwable {

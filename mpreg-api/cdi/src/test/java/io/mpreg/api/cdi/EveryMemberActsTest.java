@@ -306,6 +306,7 @@ class EveryMemberActsTest {
         return member.getReturnType().isArray() ? new String[] {text} : text;
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private static Annotation annotation(Class<?> type, Map<String, Object> values) {
         return (Annotation)
                 proxy(

@@ -361,6 +361,7 @@ class ServedMethodsTest {
     @ApplicationScoped
     public static class Surrounded {
         @MpregFunction("sees")
+        @SuppressWarnings("ReferenceEquality") // the same instance
         public boolean sees() {
             return Thread.currentThread().getContextClassLoader() == getClass().getClassLoader();
         }

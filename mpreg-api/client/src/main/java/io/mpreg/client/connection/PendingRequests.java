@@ -211,6 +211,7 @@ final class PendingRequests {
         }
 
         /** Returns whether this sender has sent the request. */
+        @SuppressWarnings("ReferenceEquality") // the same instance
         boolean isCarriedBy(Object sender) {
             return carrier == sender;
         }

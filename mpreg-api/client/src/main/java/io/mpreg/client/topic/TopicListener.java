@@ -20,7 +20,10 @@ record TopicListener<T>(ValueCodec codec, Type type, MessageListener<T> listener
         return spec.persistent() && codec.edition().has(EditionOption.LONG_RETRIES);
     }
 
-    @SuppressWarnings("unchecked") // the body is the payload itself, and so the message is the same
+    @SuppressWarnings({
+        "unchecked",
+        "ReferenceEquality"
+    }) // the body is the payload itself, and so the message is the same
     Message<T> decode(Message<Payload> message) {
         T body = codec.decode(message.payload(), type);
         return body == message.body() ? (Message<T>) message : message.withBody(body);

@@ -102,11 +102,12 @@ class ReplyTest {
     @Test
     void continuationsRunWhereRepliesAreShown() {
         Reply.Mapped<String> reply = reply();
-        CompletableFuture<String> after = reply.thenApply(v -> v + Thread.currentThread().getId());
+        CompletableFuture<String> after =
+                reply.thenApply(v -> v + Thread.currentThread().threadId());
         assertThat(reply.arrived(value("x"))).isFalse();
         assertThat(after).isNotDone();
         reply.finish();
-        assertThat(after).isCompletedWithValue("x" + Thread.currentThread().getId());
+        assertThat(after).isCompletedWithValue("x" + Thread.currentThread().threadId());
     }
 
     @Test

@@ -138,6 +138,7 @@ public final class MpregServices {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality") // the same instance
         public @Nullable Object invoke(Object proxy, Method method, @Nullable Object[] arguments)
                 throws Throwable {
             ServiceMethod call = methods.get(method);

@@ -85,6 +85,7 @@ public final class CleanCall {
     }
 
     /** Gives the thread the interrupt and the class loader that it had before. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     public void end() {
         Thread thread = Thread.currentThread();
         if (interrupted) {

@@ -34,6 +34,7 @@ public final class NodeRegistry {
     }
 
     /** Removes a node if it is the registered one. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     public static void withdraw(MpregNode node) {
         if (current == node) {
             set(null);

@@ -104,6 +104,7 @@ public final class ClassRules {
                 : source.getLocation().toString();
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same instance
     static boolean isOfJdk(Class<?> type) {
         ClassLoader loader = type.getClassLoader();
         return loader == null

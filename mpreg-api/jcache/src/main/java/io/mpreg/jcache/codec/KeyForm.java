@@ -69,6 +69,7 @@ final class KeyForm {
         return describe(root, new Trial(value, root));
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private String describe(Part part, Trial trial) {
         Object value = part.value;
         if (value == null) {

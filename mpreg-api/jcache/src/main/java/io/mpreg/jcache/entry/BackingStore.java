@@ -74,6 +74,7 @@ final class BackingStore<K, V> implements AutoCloseable {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // the same instance
     public void close() {
         Customizations.close(loader);
         if (writer != (Object) loader) {

@@ -39,6 +39,7 @@ final class RegisteredListener<K, V> {
     }
 
     /** Subscribes, unless it has done so with this client. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     synchronized void follow(MpregClient next, Function<MpregClient, Subscription> subscriber) {
         if (!closed && client != next) {
             subscription = subscriber.apply(next);
@@ -47,6 +48,7 @@ final class RegisteredListener<K, V> {
     }
 
     /** Notes that the node has ended the subscription of a client. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     synchronized void forget(MpregClient ended) {
         if (client == ended) {
             client = null;

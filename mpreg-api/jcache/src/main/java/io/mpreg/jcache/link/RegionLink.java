@@ -74,6 +74,7 @@ public final class RegionLink implements AutoCloseable {
     }
 
     /** Returns the region for the next operation, and waits for a node if there is none. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     public CacheClient region() {
         MpregClient client = node.client();
         Attached known = attached;

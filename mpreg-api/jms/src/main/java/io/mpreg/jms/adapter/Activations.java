@@ -113,6 +113,7 @@ final class Activations {
      * Opens the subscriptions of the beans that have waited for a node. An application calls this
      * before it sends, so that its beans do not miss its first publications.
      */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     void catchUp() {
         MpregNode node = NodeRegistry.current().orElse(null);
         if (node != null && node != tried.get()) {

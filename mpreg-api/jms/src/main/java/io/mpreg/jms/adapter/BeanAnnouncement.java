@@ -68,6 +68,7 @@ final class BeanAnnouncement {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private void look(long of, List<String> receivers) {
         Duration pause = QUIET;
         try {

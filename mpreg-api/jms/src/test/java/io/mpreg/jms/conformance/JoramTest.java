@@ -50,6 +50,7 @@ class JoramTest {
     }
 
     @TestFactory
+    @SuppressWarnings("JdkObsolete") // the suite is written for JUnit 3
     List<DynamicTest> theProviderConforms() throws ClassNotFoundException {
         List<DynamicTest> tests = new ArrayList<>();
         for (String name : SUITES) {

@@ -54,16 +54,10 @@ public final class Terminal {
     }
 
     /** Returns whether this JVM's input and output are a terminal. */
-    @SuppressWarnings(
-            "SystemConsoleNull") // Java 17 has no other test; isTerminal is asked where it exists.
+    @SuppressWarnings("SystemConsoleNull") // since Java 25, it is null again without a terminal
     public static boolean isAttached() {
         Console console = System.console();
-        try {
-            return console != null
-                    && (Boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException beforeJava22) {
-            return true;
-        }
+        return console != null && console.isTerminal();
     }
 
     public InputStream in() {

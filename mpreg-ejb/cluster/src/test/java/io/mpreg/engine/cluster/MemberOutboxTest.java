@@ -172,7 +172,10 @@ class MemberOutboxTest {
         }
 
         List<Long> arrived = arrivedAfterUnblocking();
-        assertThat(arrived.stream().sorted(Comparator.comparing(number -> number / each)).toList())
+        assertThat(
+                        arrived.stream()
+                                .sorted(Comparator.comparingLong(number -> number / each))
+                                .toList())
                 .isEqualTo(LongStream.range(0, 3L * each).boxed().toList());
     }
 

@@ -80,6 +80,7 @@ public final class EventChunk implements RingEntry {
     }
 
     /** Returns whether an event has this time and this very tracking id object. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     public boolean isAbout(int index, Object trackingId, long millis) {
         return ids[index] == trackingId && millis(index) == millis;
     }

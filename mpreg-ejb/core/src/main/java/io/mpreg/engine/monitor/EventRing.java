@@ -300,6 +300,7 @@ final class EventRing {
     /*
      * Frequent events reuse one detail map, so its size is cached.
      */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private long size(Map<String, String> details) {
         int place = System.identityHashCode(details) & SIZE_CACHE_SLOTS - 1;
         Sized last = sizeCache[place];

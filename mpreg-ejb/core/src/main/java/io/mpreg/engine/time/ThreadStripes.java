@@ -18,7 +18,7 @@ public final class ThreadStripes {
      * @param stripes the number of stripes, a power of two
      */
     public static int current(int stripes) {
-        int id = (int) Thread.currentThread().getId();
+        int id = (int) Thread.currentThread().threadId();
         return ((id * SPREAD) >>> 16) & (stripes - 1);
     }
 }

@@ -74,6 +74,7 @@ public final class Cork {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private static void remember(List<Runnable> held, Runnable flusher) {
         for (int i = held.size() - 1; i >= 0; i--) {
             if (held.get(i) == flusher) {

@@ -28,6 +28,7 @@ final class RecipientList {
         size = 1;
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same instance
     boolean startsWith(Recipient first) {
         return recipients[0] == first;
     }
@@ -36,6 +37,7 @@ final class RecipientList {
      * Returns a list that starts with the first {@code count} recipients and then {@code next}:
      * this list if possible, otherwise a copy.
      */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     RecipientList with(int count, Recipient next) {
         if (count < size) {
             return recipients[count] == next ? this : first(count).with(count, next);

@@ -293,7 +293,7 @@ class BinarySessionTest {
                     .filteredOn(pushed -> pushed.subscription().equals(id))
                     .extracting(pushed -> pushed.message().payload().text())
                     .hasSize(i == 4 ? 0 : 20)
-                    .isSortedAccordingTo(java.util.Comparator.comparing(Integer::parseInt));
+                    .isSortedAccordingTo(java.util.Comparator.comparingInt(Integer::parseInt));
         }
         assertThat(other.frames).isEqualTo(1);
         assertThat(other.receipts)

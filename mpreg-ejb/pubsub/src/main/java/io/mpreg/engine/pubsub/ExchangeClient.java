@@ -141,6 +141,7 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // the same instance
     public <T> Subscription subscribe(
             SubscriptionSpec given, Type type, MessageListener<T> listener) {
         SubscriptionSpec spec = exchange.withDefaults(context, given);

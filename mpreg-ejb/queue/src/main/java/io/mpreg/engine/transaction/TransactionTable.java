@@ -349,6 +349,7 @@ final class TransactionTable {
     }
 
     /** Lists the transactions that a client has prepared as undecided. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     void lost(Object client) {
         open.values().stream()
                 .filter(entry -> entry.client == client)

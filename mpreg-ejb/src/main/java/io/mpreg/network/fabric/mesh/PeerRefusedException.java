@@ -12,7 +12,6 @@ final class PeerRefusedException extends IOException {
     private static final String OLDER_RELEASE =
             "one of the two nodes runs an earlier release of MPREG, and they cannot share a cluster; stop all nodes of that release, upgrade them, and start them again with their data folders";
 
-    /** The words in which such a release refuses this one. */
     /** The refusal by such a release, whose advice to upgrade one release at a time is no help. */
     private static final Pattern BY_OLDER_RELEASE =
             Pattern.compile("the fabric versions [12] to [12] and ");

@@ -114,7 +114,7 @@ public class WorkersIT {
                 "--offline",
                 "--no-audit",
                 Artefacts.built("mpreg.test.npm").getPath());
-        bob.run("node", "--experimental-websocket", "signal.mjs");
+        bob.run("node", "signal.mjs");
 
         assertThat(bob.folder().resolve("node_modules/mpreg/mpreg.d.ts"))
                 .content()

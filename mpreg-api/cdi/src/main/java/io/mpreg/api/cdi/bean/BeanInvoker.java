@@ -122,6 +122,7 @@ public final class BeanInvoker implements AutoCloseable {
     }
 
     /** Returns whether the class loader sees the bean class. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private boolean sees(@Nullable ClassLoader loader) {
         if (loader == null) {
             return false;

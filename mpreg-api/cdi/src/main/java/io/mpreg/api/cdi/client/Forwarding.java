@@ -27,6 +27,7 @@ final class Forwarding implements InvocationHandler {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // the same instance
     public @Nullable Object invoke(Object proxy, Method method, @Nullable Object[] arguments)
             throws Throwable {
         if (method.getDeclaringClass() == Object.class) {

@@ -144,6 +144,7 @@ public final class UnseenAnnotations {
     }
 
     /* The server's own beans do not see MPREG's annotations. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private static boolean isOfApplication(Class<?> type) {
         ClassLoader own = MpregConsumer.class.getClassLoader();
         try {

@@ -60,6 +60,7 @@ public final class ObservedCalls {
             }
         }
 
+        @SuppressWarnings("ReferenceEquality") // the same instance
         private boolean is(Method called, @Nullable Object[] given) {
             return method.equals(called)
                     && (arguments.length == 0

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record AttachedNode(MpregClient client, Attachment attachment, Optional<MpregNode> node) {
 
     /** Returns whether the client calls the given node directly. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     boolean leadsTo(Optional<MpregNode> other) {
         return node.isPresent() && other.isPresent() && node.get() == other.get();
     }

@@ -137,6 +137,7 @@ public final class TrackedRegistration<R extends Registration> {
     }
 
     /** Ends it at its node, without a wait for its listener, until {@link #resume}. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     public void suspend() {
         lock.lock();
         try {
@@ -160,6 +161,7 @@ public final class TrackedRegistration<R extends Registration> {
         Optional.ofNullable(retry).ifPresent(Runnable::run);
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same instance
     boolean isAt(AttachedNode node) {
         Registered<R> now = registered;
         return now != null && now.at().isSame(node) && now.registration() != denied;
@@ -262,6 +264,7 @@ public final class TrackedRegistration<R extends Registration> {
     /*
      * Closes this registration if the node has ended it with a failure. A stopping node ends it normally, and the next node gets it again.
      */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private void endedAt(R made, @Nullable Throwable failure) {
         Registered<R> now = registered;
         if (failure == null || now == null || now.registration() != made) {

@@ -34,6 +34,7 @@ public record Expansion(Placeholders placeholders) implements MpregServices.Sour
             Pattern.compile("Mpreg(Cached|Invalidate)\\.(key|tags?|dependsOn|pattern)");
 
     /** Returns whether an annotation is one of this copy of the API. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     static boolean applies(Annotation annotation) {
         Class<?> type = annotation.annotationType();
         return type.getName().startsWith("io.mpreg.api.")

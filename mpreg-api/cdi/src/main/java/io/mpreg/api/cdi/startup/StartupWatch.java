@@ -89,11 +89,11 @@ final class StartupWatch {
     }
 
     void enter() {
-        observing.add(Thread.currentThread().getId());
+        observing.add(Thread.currentThread().threadId());
     }
 
     boolean runsHere() {
-        return observing.contains(Thread.currentThread().getId());
+        return observing.contains(Thread.currentThread().threadId());
     }
 
     synchronized boolean waitsFor(Candidate receiver, long now) {
@@ -153,7 +153,7 @@ final class StartupWatch {
             found =
                     Thread.getAllStackTraces().entrySet().stream()
                             .filter(thread -> Stream.of(thread.getValue()).anyMatch(this::isOwn))
-                            .map(thread -> thread.getKey().getId())
+                            .map(thread -> thread.getKey().threadId())
                             .toList();
             threads.keySet().removeIf(id -> !found.contains(id) && !observing.contains(id));
         }

@@ -69,7 +69,7 @@ public final class DatabaseServer {
         String login = "user=" + USER + "&password=" + PASSWORD;
         return url.startsWith("jdbc:postgresql")
                 ? url + "?currentSchema=" + name + "&" + login
-                : url.substring(0, url.lastIndexOf('/') + 1) + name + "?" + login;
+                : url.replace("/mpreg?", "/" + name + "?") + "&" + login;
     }
 
     /** Ends the server as a crash does. */

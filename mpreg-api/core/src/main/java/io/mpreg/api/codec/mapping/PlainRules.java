@@ -19,6 +19,7 @@ public class PlainRules extends MappingRules {
 
     private static final Converter TEXT = new Converter(null, Object::toString);
 
+    @SuppressWarnings("this-escape") // the converter only keeps the reference
     private final Converter items = new Converter(List.class, this::itemsOf);
 
     /* Weak: a class of the JDK must not retain this jar, nor this jar an application. */

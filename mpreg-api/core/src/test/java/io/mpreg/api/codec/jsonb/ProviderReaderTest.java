@@ -109,7 +109,7 @@ class ProviderReaderTest {
     void yassonGetsTheTokens() {
         Function<JsonParser, String> caller =
                 parser ->
-                        StackWalker.getInstance()
+                        StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                                 .walk(
                                         frames ->
                                                 frames.filter(

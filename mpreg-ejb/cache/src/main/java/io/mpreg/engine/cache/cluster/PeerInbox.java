@@ -53,16 +53,12 @@ final class PeerInbox {
     }
 
     private void received(String from, PeerMessage sent) {
-        if (sent instanceof PeerMessage.Digest digest) {
-            compared(from, digest);
-        } else if (sent instanceof PeerMessage.Check check) {
-            answer(from, check);
-        } else if (sent instanceof PeerMessage.Checked checked) {
-            consistency.received(from, checked);
-        } else if (sent instanceof PeerMessage.Definitions definitions) {
-            directory.receive(from, definitions);
-        } else {
-            regional(from, sent);
+        switch (sent) {
+            case PeerMessage.Digest digest -> compared(from, digest);
+            case PeerMessage.Check check -> answer(from, check);
+            case PeerMessage.Checked checked -> consistency.received(from, checked);
+            case PeerMessage.Definitions definitions -> directory.receive(from, definitions);
+            default -> regional(from, sent);
         }
     }
 

@@ -71,6 +71,7 @@ final class DeliveryBarrier {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private void overdue(CompletableFuture<Void> round) {
         CompletableFuture<Void> following;
         synchronized (this) {

@@ -89,13 +89,13 @@ final class AccessCounters {
 
     private @Nullable Cell mine() {
         Thread self = Thread.currentThread();
-        Cell cell = cells.getPlain((int) self.getId() & CELLS - 1);
+        Cell cell = cells.getPlain((int) self.threadId() & CELLS - 1);
         return cell != null && cell.owner.refersTo(self) ? cell : further(self);
     }
 
     private @Nullable Cell further(Thread self) {
         for (int probe = 1; probe < PROBES; probe++) {
-            Cell cell = cells.getPlain((int) self.getId() + probe & CELLS - 1);
+            Cell cell = cells.getPlain((int) self.threadId() + probe & CELLS - 1);
             if (cell != null && cell.owner.refersTo(self)) {
                 return cell;
             }
@@ -107,7 +107,7 @@ final class AccessCounters {
     private @Nullable Cell claimed(Thread self) {
         try {
             for (int probe = 0; probe < PROBES; probe++) {
-                int at = (int) self.getId() + probe & CELLS - 1;
+                int at = (int) self.threadId() + probe & CELLS - 1;
                 Cell cell = cells.getPlain(at);
                 if (cell == null || cell.abandoned()) {
                     if (cell != null) {

@@ -41,6 +41,7 @@ public final class Region implements RegionEntry.Owner {
     private final RegionWriter writer;
     private final RegionInvalidator invalidator;
 
+    @SuppressWarnings("ReferenceEquality") // the same instance
     Region(
             String name,
             RegionSpec spec,
@@ -85,6 +86,7 @@ public final class Region implements RegionEntry.Owner {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // the same instance
     public boolean isReplicated() {
         return spec.mode() == RegionSpec.Mode.REPLICATED
                 && listener != CacheCluster.RegionListener.NONE;

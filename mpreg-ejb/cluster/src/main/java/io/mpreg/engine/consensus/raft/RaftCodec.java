@@ -66,53 +66,55 @@ final class RaftCodec {
     static long write(BinaryWriter out, RaftMessage message, ReplicaLog log) {
         long last = 0;
         out.number(message.getTerm());
-        if (message instanceof AppendEntriesRequest m) {
-            out.octet(APPEND)
-                    .number(m.getFlowControlSequenceNumber())
-                    .number(m.getPreviousLogTerm())
-                    .number(m.getPreviousLogIndex())
-                    .number(m.getCommitIndex());
-            for (LogEntry entry : m.getLogEntries()) {
-                if (out.size() > REQUEST_BYTES) {
-                    break;
+        switch (message) {
+            case AppendEntriesRequest m -> {
+                out.octet(APPEND)
+                        .number(m.getFlowControlSequenceNumber())
+                        .number(m.getPreviousLogTerm())
+                        .number(m.getPreviousLogIndex())
+                        .number(m.getCommitIndex());
+                for (LogEntry entry : m.getLogEntries()) {
+                    if (out.size() > REQUEST_BYTES) {
+                        break;
+                    }
+                    log.content(handle(entry))
+                            .write(out.number(entry.getIndex()).number(entry.getTerm()));
+                    last = entry.getIndex();
                 }
-                log.content(handle(entry))
-                        .write(out.number(entry.getIndex()).number(entry.getTerm()));
-                last = entry.getIndex();
+                out.number(0);
             }
-            out.number(0);
-        } else if (message instanceof AppendEntriesSuccessResponse m) {
-            out.octet(APPENDED)
-                    .number(m.getFlowControlSequenceNumber())
-                    .number(m.getLastLogIndex());
-        } else if (message instanceof AppendEntriesFailureResponse m) {
-            out.octet(MISMATCH)
-                    .number(m.getFlowControlSequenceNumber())
-                    .number(m.getExpectedNextIndex());
-        } else if (message instanceof InstallSnapshotRequest m) {
-            out.octet(SNAPSHOT)
-                    .number(m.getFlowControlSequenceNumber())
-                    .number(m.getSnapshotIndex());
-            out.sized(members(m.getSnapshotTerm(), m.getGroupMembersView()));
-            out.sized(m.getSnapshotChunk() == null ? new byte[0] : log.snapshotBytes());
-        } else if (message instanceof InstallSnapshotResponse m) {
-            out.octet(SNAPSHOT_WANTED)
-                    .number(m.getFlowControlSequenceNumber())
-                    .number(m.getSnapshotIndex());
-        } else if (message instanceof PreVoteRequest m) {
-            out.octet(PRE_VOTE).number(m.getLastLogTerm()).number(m.getLastLogIndex());
-        } else if (message instanceof PreVoteResponse m) {
-            out.octet(PRE_VOTED).flag(m.isGranted());
-        } else if (message instanceof VoteRequest m) {
-            out.octet(VOTE)
-                    .number(m.getLastLogTerm())
-                    .number(m.getLastLogIndex())
-                    .flag(m.isSticky());
-        } else if (message instanceof VoteResponse m) {
-            out.octet(VOTED).flag(m.isGranted());
-        } else {
-            TriggerLeaderElectionRequest m = (TriggerLeaderElectionRequest) message;
-            out.octet(TAKE_OVER).number(m.getLastLogTerm()).number(m.getLastLogIndex());
+            case AppendEntriesSuccessResponse m ->
+                    out.octet(APPENDED)
+                            .number(m.getFlowControlSequenceNumber())
+                            .number(m.getLastLogIndex());
+            case AppendEntriesFailureResponse m ->
+                    out.octet(MISMATCH)
+                            .number(m.getFlowControlSequenceNumber())
+                            .number(m.getExpectedNextIndex());
+            case InstallSnapshotRequest m -> {
+                out.octet(SNAPSHOT)
+                        .number(m.getFlowControlSequenceNumber())
+                        .number(m.getSnapshotIndex());
+                out.sized(members(m.getSnapshotTerm(), m.getGroupMembersView()));
+                out.sized(m.getSnapshotChunk() == null ? new byte[0] : log.snapshotBytes());
+            }
+            case InstallSnapshotResponse m ->
+                    out.octet(SNAPSHOT_WANTED)
+                            .number(m.getFlowControlSequenceNumber())
+                            .number(m.getSnapshotIndex());
+            case PreVoteRequest m ->
+                    out.octet(PRE_VOTE).number(m.getLastLogTerm()).number(m.getLastLogIndex());
+            case PreVoteResponse m -> out.octet(PRE_VOTED).flag(m.isGranted());
+            case VoteRequest m ->
+                    out.octet(VOTE)
+                            .number(m.getLastLogTerm())
+                            .number(m.getLastLogIndex())
+                            .flag(m.isSticky());
+            case VoteResponse m -> out.octet(VOTED).flag(m.isGranted());
+            default -> {
+                TriggerLeaderElectionRequest m = (TriggerLeaderElectionRequest) message;
+                out.octet(TAKE_OVER).number(m.getLastLogTerm()).number(m.getLastLogIndex());
+            }
         }
         return last;
     }

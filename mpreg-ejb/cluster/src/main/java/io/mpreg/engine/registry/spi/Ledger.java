@@ -201,6 +201,8 @@ public final class Ledger implements AutoCloseable {
         private final Map<Key, Optional<Definition>> read = new HashMap<>();
         private final Map<Key, Optional<byte[]>> written = new LinkedHashMap<>();
         private final List<Answer<?>> answers = new ArrayList<>();
+
+        @SuppressWarnings("UndefinedEquals") // a future equals only itself
         private final Map<CompletableFuture<?>, RuntimeException> refusals = new LinkedHashMap<>();
 
         private int bytes;

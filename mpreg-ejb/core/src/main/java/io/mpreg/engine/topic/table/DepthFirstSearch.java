@@ -56,6 +56,7 @@ final class DepthFirstSearch {
      *
      * @return their number; negative if the search gave up or found too many
      */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     int find(TopicName topic) {
         count = 0;
         doubtful = false;

@@ -32,6 +32,7 @@ final class SlotFilter {
     }
 
     /** Returns whether the filter is in use. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     boolean exists() {
         return parts != NONE;
     }

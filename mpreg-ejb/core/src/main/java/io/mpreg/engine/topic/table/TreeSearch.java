@@ -95,6 +95,7 @@ final class TreeSearch {
     }
 
     /** Runs one pass; returns false if it followed a tag collision or may have missed edges. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private boolean walk(TopicName topic, long verifyBits, SearchStart start) {
         this.verifyBits = verifyBits;
         candidates.clear();

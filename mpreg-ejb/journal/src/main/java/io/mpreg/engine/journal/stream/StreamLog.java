@@ -244,7 +244,6 @@ public final class StreamLog {
         parts.chain().skipTo(decoded.next());
     }
 
-    /** Closes the log without forcing it. */
     /**
      * Replaces each damaged file for which a source has all records, for one thread at a time. The
      * log stays in use meanwhile.

@@ -60,6 +60,7 @@ class StreamLogDamageTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality") // the same instance
     void aTruncatedEmptyOrZeroedFileCostsOnlyItsOwnRecords() {
         List<UnaryOperator<byte[]>> damages =
                 List.of(

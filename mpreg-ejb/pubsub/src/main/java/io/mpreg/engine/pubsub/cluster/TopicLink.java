@@ -302,6 +302,7 @@ final class TopicLink {
         return relief;
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private void endPause(CompletableFuture<Void> pause, long before) {
         synchronized (this) {
             if (relief == pause) {

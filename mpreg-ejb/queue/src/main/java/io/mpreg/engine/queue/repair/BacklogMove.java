@@ -131,6 +131,7 @@ public final class BacklogMove extends PacedJob {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // the same instance
     protected CompletableFuture<?> batch(int from, int count) {
         List<Copy> chosen = Stream.generate(source).limit(count).flatMap(Optional::stream).toList();
         List<Leaving> leaving =

@@ -185,6 +185,7 @@ public final class Redrive extends PacedJob {
                 .canonical();
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private Resend resend(DeadLetters.Dead dead, LiveQueue target) {
         Copy copy = dead.copy();
         MessageContent content = queue.read(copy.ref());

@@ -114,6 +114,7 @@ public final class ConsumerGroup {
     }
 
     /** Ranks the successor first and returns it, once the active consumer has no delivery. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     @Nullable ConsumerState promoteSuccessor() {
         ConsumerState next = successor;
         if (next == null || consumers.get(0).unsettled > 0) {

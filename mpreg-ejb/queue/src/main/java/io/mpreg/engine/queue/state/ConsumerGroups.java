@@ -292,6 +292,7 @@ public final class ConsumerGroups {
     }
 
     /** Returns whether the single-active rule lets a consumer take the group's copies. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     boolean isActive(ConsumerState consumer) {
         return !singleActive
                 || (!consumer.provisional
@@ -415,6 +416,7 @@ public final class ConsumerGroups {
     }
 
     /** Joins a group, and throws if a new consumer could not take the place of {@code replaced}. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     public void admitReplacement(String name, boolean exclusive, ConsumerState replaced) {
         // join() creates a missing consumer group. On a stream, a new group needs a start position,
         // which is not known here, so only an existing group is checked.

@@ -81,6 +81,7 @@ public final class Crashes {
     }
 
     /** Counts the loss of a consumer, before its deliveries are taken back. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     void lost(ConsumerState consumer) {
         List<DeliveryState> oldest =
                 deliveries

@@ -244,6 +244,7 @@ public final class Deliveries {
      *
      * @param recalls whether a queue with one order takes back the consumer's later deliveries
      */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     public boolean beginRejection(
             DeliveryState delivery, Optional<ExceptionText> exception, boolean recalls) {
         if (!delivery.hasCopy() || delivery.settled) {
@@ -483,6 +484,7 @@ public final class Deliveries {
     }
 
     /** Takes back the deliveries that a consumer which has ended will not settle. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     void takeBack(ConsumerState consumer, Predicate<DeliveryState> filter) {
         if (consumer.unsettled > 0) {
             inFlight.select(d -> d.consumer() == consumer && filter.test(d))

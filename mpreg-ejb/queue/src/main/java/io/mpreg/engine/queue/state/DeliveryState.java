@@ -38,12 +38,12 @@ public abstract class DeliveryState extends TimedDelivery<DeliveryState> {
         COUNTED
     }
 
-    /**
-     * Creates a delivery. The copy is null for a FIRE_AND_FORGET message, which is never settled.
-     */
     /** Set before the delivery leaves the step that has made it. */
     Watch watch = Watch.NONE;
 
+    /**
+     * Creates a delivery. The copy is null for a FIRE_AND_FORGET message, which is never settled.
+     */
     protected DeliveryState(@Nullable Copy copy, long number) {
 
         this.copy = copy;

@@ -117,6 +117,7 @@ final class Throttle {
     /**
      * Returns the number of deliveries that a consumer with work may take; after 0 it is in line.
      */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private int admit(ConsumerState consumer) {
         line(consumer.group).consumers.add(consumer);
         int permits = permits();
@@ -143,6 +144,7 @@ final class Throttle {
     }
 
     /** Takes a consumer out of its line. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     void leave(ConsumerState consumer) {
         Line line = lines.get(consumer.group);
         if (line != null) {
@@ -157,6 +159,7 @@ final class Throttle {
     }
 
     /** Wakes the consumer whose turn has come, or requests a tick for it. Ends each step. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     void advance() {
         long now = step.now();
         if (called != null && now - calledAt >= PATIENCE_MS) {

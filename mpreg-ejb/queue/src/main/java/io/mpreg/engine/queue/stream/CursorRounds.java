@@ -38,6 +38,7 @@ final class CursorRounds {
     }
 
     /** Notifies {@code progress} when the changes of all earlier steps are stored. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     void write(Progress progress) {
         synchronized (this) {
             if (progress != Progress.IGNORED) {

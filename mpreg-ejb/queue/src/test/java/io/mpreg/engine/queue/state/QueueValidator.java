@@ -36,6 +36,7 @@ public final class QueueValidator {
         new QueueValidator().validate(name, state, load);
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same instance
     private void validate(String name, QueueState state, long load) {
         List<ReadyCopies> lines = new ArrayList<>();
         state.groups.forEachReady(lines::add);

@@ -165,6 +165,7 @@ final class FunctionRun implements AwaitedCallback {
         }
 
         /** Takes a run; returns false if it belongs to another executor. */
+        @SuppressWarnings("ReferenceEquality") // the same instance
         boolean take(Executor target, FunctionRun run) {
             return executor == target && runs.add(run);
         }

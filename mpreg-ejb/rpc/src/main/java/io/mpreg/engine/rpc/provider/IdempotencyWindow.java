@@ -61,6 +61,7 @@ final class IdempotencyWindow {
     }
 
     /** Records the end of the first claim and passes it to later claims. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     void ended(Claim claim, AttemptEnd end) {
         synchronized (this) {
             Entry entry = entries.get(claim.key());

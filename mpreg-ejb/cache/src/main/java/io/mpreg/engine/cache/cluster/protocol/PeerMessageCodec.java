@@ -67,34 +67,43 @@ public final class PeerMessageCodec {
      */
     public static Payload write(PeerMessage message, long now) {
         BinaryWriter out = new BinaryWriter();
-        if (message instanceof PeerMessage.Invalidate one) {
-            out.begin(INVALIDATE).text(one.region()).number(one.previous()).number(one.sequence());
-            WriteRecordCodec.writeKey(out.text(one.by()), one.value()).fixed(one.issued());
-        } else if (message instanceof PeerMessage.Sweep one) {
-            out.begin(SWEEP).text(one.region()).number(one.sequence());
-            WriteRecordCodec.writeKey(out.text(one.by()), one.value()).fixed(one.issued());
-        } else if (message instanceof PeerMessage.Write one) {
-            WriteRecordCodec.write(out.begin(WRITE).text(one.region()), one.record(), now);
-            WriteRecordCodec.write(out, one.known());
-            if (one.purpose() != PeerMessage.Purpose.CHANGE) {
-                out.octet(one.purpose().ordinal());
+        switch (message) {
+            case PeerMessage.Invalidate one -> {
+                out.begin(INVALIDATE)
+                        .text(one.region())
+                        .number(one.previous())
+                        .number(one.sequence());
+                WriteRecordCodec.writeKey(out.text(one.by()), one.value()).fixed(one.issued());
             }
-        } else if (message instanceof PeerMessage.Touches one) {
-            out.begin(TOUCHES)
-                    .text(one.region())
-                    .list(one.touches(), (touch, to) -> touch.write(to, now));
-        } else if (message instanceof PeerMessage.State one) {
-            out.begin(STATE).text(one.region()).fixed(one.round());
-            WriteRecordCodec.write(out, one.held());
-            WriteRecordCodec.write(out, one.left());
-            out.fixed(one.complete()).number(one.part()).number(one.parts());
-            WriteRecordCodec.write(out, one.records(), now);
-        } else {
-            int index = 0;
-            while (!RARE.get(index).type().isInstance(message)) {
-                index++;
+            case PeerMessage.Sweep one -> {
+                out.begin(SWEEP).text(one.region()).number(one.sequence());
+                WriteRecordCodec.writeKey(out.text(one.by()), one.value()).fixed(one.issued());
             }
-            out.begin(FIRST_RARE + index).sized(RARE.get(index).write(message));
+            case PeerMessage.Write one -> {
+                WriteRecordCodec.write(out.begin(WRITE).text(one.region()), one.record(), now);
+                WriteRecordCodec.write(out, one.known());
+                if (one.purpose() != PeerMessage.Purpose.CHANGE) {
+                    out.octet(one.purpose().ordinal());
+                }
+            }
+            case PeerMessage.Touches one ->
+                    out.begin(TOUCHES)
+                            .text(one.region())
+                            .list(one.touches(), (touch, to) -> touch.write(to, now));
+            case PeerMessage.State one -> {
+                out.begin(STATE).text(one.region()).fixed(one.round());
+                WriteRecordCodec.write(out, one.held());
+                WriteRecordCodec.write(out, one.left());
+                out.fixed(one.complete()).number(one.part()).number(one.parts());
+                WriteRecordCodec.write(out, one.records(), now);
+            }
+            default -> {
+                int index = 0;
+                while (!RARE.get(index).type().isInstance(message)) {
+                    index++;
+                }
+                out.begin(FIRST_RARE + index).sized(RARE.get(index).write(message));
+            }
         }
         return new Payload(TYPE, out.end().toBytes());
     }

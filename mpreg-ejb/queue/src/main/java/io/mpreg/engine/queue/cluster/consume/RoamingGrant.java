@@ -99,6 +99,7 @@ final class RoamingGrant implements PullGrant {
      *
      * @return true if the grant waits for an owner with a time limit, and needs another look soon
      */
+    @SuppressWarnings("ReferenceEquality") // the same instance
     boolean supervise(@Nullable OwnerAttachment present, QueueLocation location, String queue) {
         boolean hasOwner = place(present);
         boolean left;
