@@ -108,16 +108,14 @@ class GoneApplicationTest {
         }
     }
 
-    /* JDK 17 holds the types of the last record whose generated methods it has linked, until the next one. */
+    /* The JDK softly holds the last type of a deployment for which it has linked a record's methods. */
     private static void displaceRecordCache() {
         MethodHandles.Lookup lookup = MethodHandles.lookup();
-        try {
-            MethodHandle getter =
-                    lookup.findVirtual(
-                            NodeIdentity.class, "node", MethodType.methodType(String.class));
+        try (Deployment next = new Deployment(List.of(APPLICATION))) {
+            Class<?> type = next.loadClass(APPLICATION + "Shop");
+            MethodHandle getter = MethodHandles.empty(MethodType.methodType(type, type));
             for (String method : List.of("equals", "hashCode", "toString")) {
-                ObjectMethods.bootstrap(
-                        lookup, method, MethodHandle.class, NodeIdentity.class, "node", getter);
+                ObjectMethods.bootstrap(lookup, method, MethodHandle.class, type, "next", getter);
             }
         } catch (Throwable e) {
             throw new IllegalStateException(e);

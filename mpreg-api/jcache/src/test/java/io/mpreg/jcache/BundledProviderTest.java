@@ -81,7 +81,7 @@ class BundledProviderTest extends OneNodeCase {
             WeakReference<ClassLoader> war = deployAndStop();
 
             assertThat(fresh("bundled").get("seen")).isEqualTo("apple");
-            // JDK 17 holds the last record whose equals was linked, so the next deployment has to
+            // The JDK holds the last record whose equals was linked, so the next deployment has to
             // come.
             var unused = deployAndStop();
             await().atMost(Duration.ofMinutes(1))

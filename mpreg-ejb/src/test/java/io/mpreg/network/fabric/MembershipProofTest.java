@@ -130,7 +130,7 @@ class MembershipProofTest {
                 a.asSeed());
         nodes.awaitWarning("the certificate of 'ann' is not that of a member");
         nodes.awaitWarning("the certificate of 'node' is not valid for mpreg.cluster.trust-store");
-        nodes.awaitWarning("TLS fails: No name matching localhost");
+        nodes.awaitWarning("No name matching localhost");
         awaitView(a, b);
         a.sendAll(b, 0, 100, 60_000);
         b.awaitReceived(100);

@@ -67,12 +67,13 @@ public final class Descriptor {
 
     /** Returns the new content of a file, or fails if it does not parse. */
     public static byte[] checked(String label, byte[] content) {
-        parse(
-                content,
-                cause ->
-                        "nothing was changed, because the new %s%s; check the unusual markup of the original"
-                                .formatted(label, cause));
+        parse(content, cause -> unwritten(label, cause));
         return content;
+    }
+
+    private static String unwritten(String label, String cause) {
+        return "nothing was changed, because the new %s%s; check the unusual markup of the original"
+                .formatted(label, cause);
     }
 
     private static Document parse(String label, byte[] bytes) {
@@ -185,7 +186,8 @@ public final class Descriptor {
             }
             return checked(path(), text.toString().getBytes(UTF_8));
         } catch (TransformerException e) {
-            throw new IllegalStateException(e);
+            throw CommandFailure.wrongUse(
+                    unwritten(path(), " cannot be written as XML (" + e.getMessage() + ")"));
         }
     }
 }
