@@ -524,7 +524,8 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.9.1</version>
+          <!-- Later ones warn of bsh-property in every module. -->
+          <version>3.6.2</version>
           <executions>
             <!-- Only with -Dtest or -Dit.test: the module that needs all others fails if none has run a test. -->
             <execution>
