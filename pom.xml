@@ -125,7 +125,7 @@
     <narayana.version>7.3.4.Final</narayana.version>
     <hibernate-validator.version>8.0.6.Final</hibernate-validator.version>
     <testng.version>7.13.0</testng.version>
-    <openapi-generator.version>7.29.0</openapi-generator.version>
+    <openapi-generator.version>7.27.0</openapi-generator.version>
     <jmh.version>1.37</jmh.version>
     <jnats.version>2.21.5</jnats.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
