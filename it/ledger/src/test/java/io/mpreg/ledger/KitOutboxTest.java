@@ -3,6 +3,7 @@ package io.mpreg.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agroal.api.AgroalDataSource;
+import io.agroal.api.cache.ConnectionCache;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import io.agroal.narayana.NarayanaTransactionIntegration;
 import io.mpreg.api.MpregClient;
@@ -41,6 +42,8 @@ class KitOutboxTest {
             configuration
                     .connectionPoolConfiguration()
                     .maxSize(5)
+                    // The cache would keep each closed node on the test's thread.
+                    .connectionCache(ConnectionCache.none())
                     .transactionIntegration(new NarayanaTransactionIntegration(manager, registry))
                     .connectionFactoryConfiguration()
                     .jdbcUrl("jdbc:h2:mem:shop");

@@ -1,6 +1,7 @@
 package io.mpreg.test;
 
 import io.agroal.api.AgroalDataSource;
+import io.agroal.api.cache.ConnectionCache;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import io.agroal.narayana.NarayanaTransactionIntegration;
 import java.sql.Connection;
@@ -51,6 +52,8 @@ final class TestDatabases implements AutoCloseable {
             var settings = new AgroalDataSourceConfigurationSupplier();
             settings.connectionPoolConfiguration()
                     .maxSize(CONNECTIONS)
+                    // The cache would keep each closed pool on the test's thread.
+                    .connectionCache(ConnectionCache.none())
                     .acquisitionTimeout(Duration.ofSeconds(30))
                     .transactionIntegration(
                             new NarayanaTransactionIntegration(
