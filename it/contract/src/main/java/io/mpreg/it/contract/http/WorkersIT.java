@@ -118,7 +118,7 @@ public class WorkersIT {
 
         assertThat(bob.folder().resolve("node_modules/mpreg/mpreg.d.ts"))
                 .content()
-                .contains("export class Mpreg");
+                .contains("export declare class Mpreg");
         await().atMost(LIMIT)
                 .untilAsserted(
                         () ->
