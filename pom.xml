@@ -122,7 +122,8 @@
     <!-- The reference for cron expressions. Version 2.5 drops due times on a day that W has moved. -->
     <quartz.version>2.3.2</quartz.version>
     <smallrye-config.version>4.3.1</smallrye-config.version>
-    <narayana.version>7.3.4.Final</narayana.version>
+    <!-- Version 7.3 would bring Jakarta EE 11 and Infinispan into the users' tests. -->
+    <narayana.version>7.0.2.Final</narayana.version>
     <hibernate-validator.version>8.0.6.Final</hibernate-validator.version>
     <testng.version>7.13.0</testng.version>
     <openapi-generator.version>7.27.0</openapi-generator.version>

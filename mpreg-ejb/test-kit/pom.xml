@@ -71,12 +71,6 @@
       <artifactId>smallrye-config</artifactId>
       <version>${smallrye-config.version}</version>
     </dependency>
-    <!-- SmallRye Config fails with the older one that Narayana would bring. -->
-    <dependency>
-      <groupId>io.smallrye.common</groupId>
-      <artifactId>smallrye-common-expression</artifactId>
-      <version>2.22.1</version>
-    </dependency>
     <dependency>
       <groupId>org.eclipse.microprofile.config</groupId>
       <artifactId>microprofile-config-api</artifactId>

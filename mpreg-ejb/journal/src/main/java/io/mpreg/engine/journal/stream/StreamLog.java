@@ -260,6 +260,7 @@ public final class StreamLog {
         long read(long from, int maxRecords, long maxBytes, Sink sink);
     }
 
+    /** Closes the log without forcing it. */
     void close() {
         parts.writer().close();
     }
