@@ -444,7 +444,8 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.7.0</version>
+          <!-- Later ones ignore -DskipTests. -->
+          <version>3.5.6</version>
           <configuration>
             <argLine>${test.argLine} ${short-lived.argLine}</argLine>
             <groups>${server.tags}</groups>

@@ -105,7 +105,8 @@
       <plugin><artifactId>maven-war-plugin</artifactId><version>3.5.1</version></plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.7.0</version>
+        <!-- Later ones ignore -DskipTests. -->
+        <version>3.5.6</version>
         <executions>
           <execution>
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
