@@ -265,7 +265,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.11.0</version>
+            <version>3.8.1</version>
             <executions>
               <execution>
                 <id>install-mpreg</id>
