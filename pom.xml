@@ -444,7 +444,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <!-- Later ones ignore -DskipTests. -->
+          <!-- Version 3.7 ignores -DskipTests. -->
           <version>3.5.6</version>
           <configuration>
             <argLine>${test.argLine} ${short-lived.argLine}</argLine>
@@ -526,7 +526,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <!-- Later ones warn of bsh-property in every module. -->
+          <!-- Version 3.9 warns of bsh-property in every module. -->
           <version>3.6.2</version>
           <executions>
             <!-- Only with -Dtest or -Dit.test: the module that needs all others fails if none has run a test. -->
@@ -592,7 +592,7 @@
           <version>3.12.0</version>
           <configuration>
             <java>
-              <!-- Version 2 has another layout, and would rewrite half of the sources. -->
+              <!-- Version 2 has another layout, and would rewrite over a thousand files. -->
               <googleJavaFormat>
                 <version>1.36.1</version>
                 <style>AOSP</style>

@@ -105,7 +105,7 @@
       <plugin><artifactId>maven-war-plugin</artifactId><version>3.5.1</version></plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <!-- Later ones ignore -DskipTests. -->
+        <!-- Version 3.7 ignores -DskipTests. -->
         <version>3.5.6</version>
         <executions>
           <execution>
