@@ -76,6 +76,10 @@ final class JpaProviders {
         // Factories with one session name would share their cache.
         settings.put("eclipselink.session-name", unit.name() + "-" + UUID.randomUUID());
         settings.put("eclipselink.deploy-on-startup", "true");
+        // Its own logger writes to the standard output, which even a quiet build shows.
+        if (!unit.properties().containsKey("eclipselink.logging.logger")) {
+            settings.put("eclipselink.logging.logger", "JavaLogger");
+        }
         if (!"static".equals(unit.properties().get("eclipselink.weaving"))) {
             settings.put("eclipselink.weaving", "false");
         }
