@@ -80,6 +80,46 @@ class ForgottenCommandsTest extends ScriptedNode {
         assertThat(requests.getLast()).contains("\"ids\":[]");
     }
 
+    private static String page(int offset, String key) {
+        return "{'messages':[{'id':'M%d','orderingKey':'%s'}],'next':%d}"
+                .formatted(offset, key, offset + 1);
+    }
+
+    @Test
+    void aRangeIsCountedFirstAndThenOnlyTheFilesMessagesComeAgain() throws IOException {
+        Path file = Files.writeString(home.resolve("orders.txt"), "zoe\n");
+        List<String> pages = List.of(page(0, "ann"), page(1, "zoe"));
+        replies.add("{'nextOffset':2}");
+        replies.addAll(pages);
+        replies.addAll(pages);
+        replies.add(page(1, "zoe"));
+
+        Result result =
+                run(
+                        "queue",
+                        "redeliver",
+                        "orders",
+                        "--from",
+                        "first",
+                        "--only",
+                        file.toString(),
+                        "-y");
+
+        assertThat(result.out()).contains("Redelivered 1 message to the default group of orders");
+        assertThat(requests.stream().skip(1).filter(one -> !one.contains("dryRun")))
+                .singleElement()
+                .asString()
+                .contains("\"from\":{\"offset\":1}", "\"before\":2", "\"ids\":[\"M1\"]");
+    }
+
+    @Test
+    void theDryRunOfARangeSaysWhatTheInboxNoLongerStops() {
+        replies.addAll(List.of("{'nextOffset':2}", page(0, "ann"), page(1, "zoe")));
+        assertThat(run("queue", "redeliver", "orders", "--from", "0", "--dry-run").out())
+                .contains("2 messages", "older than its retention");
+        assertThat(requests).hasSize(3);
+    }
+
     @Test
     void aDismissalDeletesOnlyTheListThatItHasDescribed() {
         replies.addAll(List.of(WORK, SUMMARIES));

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,8 @@ class ForgottenCommitsTest extends RestFixture {
     private static final Instant NOON = Instant.parse("2025-12-31T12:00:00Z");
     private static final String LIST = "/forgotten-commits/shop";
     private static final String REDELIVER = "POST " + LIST + "/redeliver";
+
+    private static final String RANGE = "POST /queues/orders/groups/redeliver {'group':'billing',";
 
     private int pages;
 
@@ -192,6 +195,46 @@ class ForgottenCommitsTest extends RestFixture {
         assertThat(consume("billing")).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aRangeComesAgainPageByPageInItsEpochWithoutWhatIsStillDue(int replicas) {
+        start("a", "b", "c");
+        nodes.settle();
+        List<Delivery<Integer>> first = fillStream(replicas, 210);
+        send(200, "POST /queues/orders/messages {'payload':210}");
+        at = "b";
+
+        assertThat(send(200, RANGE + "'from':{'offset':2},'dryRun':true}").rows("messages"))
+                .hasSize(200);
+        assertThat(send(200, RANGE + "'from':{'offset':2}}").number("next")).isEqualTo(202);
+        assertThat(send(200, RANGE + "'from':{'offset':202}}").number("next")).isEqualTo(211);
+
+        List<Delivery<Integer>> again = new ArrayList<>(consume("billing"));
+        assertThat(again.removeIf(one -> one.offset().equals(OptionalLong.of(210)))).isTrue();
+        assertThat(again)
+                .extracting(Delivery::messageId)
+                .isEqualTo(first.stream().skip(2).map(Delivery::messageId).toList());
+        assertThat(again.getFirst().headers().get(Headers.EPOCH))
+                .contains(Long.toString(first.getFirst().epoch()));
+        assertThat(consume("archive")).hasSize(1);
+    }
+
+    @Test
+    void idsAndAnEndNarrowARangeAndAMissingGroupIsNotCreated() {
+        start("a");
+        List<Delivery<Integer>> first = fillStream(1, 4);
+        String ids =
+                "'ids':['%s','%s']".formatted(first.get(1).messageId(), first.get(3).messageId());
+
+        assertThat(send(200, RANGE + "'from':'FIRST','before':3," + ids + "}").number("next"))
+                .isEqualTo(3);
+        assertThat(send(200, RANGE + "'from':'NEXT'}").rows("messages")).isEmpty();
+        send(404, RANGE.replace("billing", "biling") + "'from':'FIRST'}");
+        send(400, RANGE + "'from':'yesterday'}");
+
+        assertThat(consume("billing")).extracting(Delivery::body).containsExactly(1);
+    }
+
     @Test
     void theAlertLastsOnEveryNodeUntilTheListThatWasSeenIsDismissed() {
         start("a", "b", "c");
@@ -259,6 +302,7 @@ class ForgottenCommitsTest extends RestFixture {
         caller = OPERATOR;
         assertThat(column(LIST, "source")).containsExactly("orders");
         send(403, REDELIVER);
+        send(403, RANGE + "'from':'FIRST'}");
         assertThat(consume("billing")).isEmpty();
     }
 }

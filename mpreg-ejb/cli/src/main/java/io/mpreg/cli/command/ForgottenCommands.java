@@ -5,17 +5,11 @@ import static io.mpreg.cli.terminal.Formats.count;
 
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.connection.RestClient;
-import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Table;
-import io.mpreg.wire.text.MalformedTextException;
-import io.mpreg.wire.text.SavedText;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -151,11 +145,7 @@ public final class ForgottenCommands extends BaseCommand {
         @Option(names = "--group", description = "Only this consumer group.")
         @Nullable String group;
 
-        @Option(
-                names = "--only",
-                paramLabel = "FILE",
-                description =
-                        "Only the messages whose id or ordering key is a line of this file; - for the standard input.")
+        @Option(names = "--only", paramLabel = "FILE", description = MessageChoice.DESCRIPTION)
         @Nullable Path only;
 
         @Mixin LossConfirmation confirmation = new LossConfirmation();
@@ -181,16 +171,16 @@ public final class ForgottenCommands extends BaseCommand {
                             .numbers("redelivered", "gone", "moved")
                             .lines(done.rows("groups"), terminal.width()));
             terminal.note(
-                    "Each writes its rows once, but sends again; mpreg outbox forgotten APPLICATION lists the first sends.");
+                    "Each writes its rows once, but sends again; mpreg outbox forgotten APPLICATION lists the first sends. "
+                            + RangeRedelivery.REPEATED_SENDS);
             if (sum(done.rows("groups"), "gone") + sum(done.rows("groups"), "moved") > 0) {
                 terminal.note(
                         "Some are left: GONE ones were not found in their stream, and the group of MOVED ones has had a seek or a purge since.");
             }
         }
 
-        /* The file may list all orders, which are too many for a request. */
         private List<String> idsIn(Path file) {
-            Set<String> lines = lines(file);
+            MessageChoice choice = MessageChoice.read(terminal, file);
             List<Row> named =
                     rest()
                             .list(path(PATH, application), Row.of(), Integer.MAX_VALUE)
@@ -198,35 +188,11 @@ public final class ForgottenCommands extends BaseCommand {
                             .stream()
                             .filter(one -> one.text("kind").equals("STREAM"))
                             .toList();
-            List<String> ids =
-                    named.stream()
-                            .filter(
-                                    one ->
-                                            lines.contains(one.text("orderingKey").strip())
-                                                    || lines.contains(one.text("id"))
-                                                    || lines.contains(
-                                                            one.text("id")
-                                                                    .toLowerCase(Locale.ROOT)))
-                            .map(one -> one.text("id"))
-                            .toList();
+            List<String> ids = choice.idsAmong(named);
             terminal.note(
                     "The file names %d of the %s of streams."
                             .formatted(ids.size(), count(named.size(), "forgotten message")));
             return ids;
-        }
-
-        /* An export of one column may have padding or quotes. */
-        private Set<String> lines(Path file) {
-            try {
-                return SavedText.decode(InputFile.read(terminal, file))
-                        .lines()
-                        .map(String::strip)
-                        .flatMap(line -> Stream.of(line, line.replaceFirst("^\"(.*)\"$", "$1")))
-                        .filter(line -> !line.isEmpty())
-                        .collect(Collectors.toSet());
-            } catch (MalformedTextException e) {
-                throw CommandFailure.wrongUse(file + ": " + e.getMessage());
-            }
         }
 
         private static String effect(List<Row> groups) {
@@ -248,7 +214,9 @@ public final class ForgottenCommands extends BaseCommand {
                             .collect(Collectors.joining(", "))
                     + ". They come after the later messages of their keys. Each writes its rows once, but sends again: their forgotten transactions had "
                     + count(sum(groups, "sends"), "send")
-                    + ", which may have left. Work whose order is forgotten too is done all the same; --only leaves it out.";
+                    + ", which may have left. "
+                    + RangeRedelivery.REPEATED_SENDS
+                    + " Work whose order is forgotten too is done all the same; --only leaves it out.";
         }
     }
 

@@ -58,7 +58,7 @@ public final class StreamCommands extends BaseCommand {
 
     /** Returns the commands. */
     public List<Object> all() {
-        return List.of(new Read(), new Seek(), new DeleteGroup());
+        return List.of(new Read(), new Seek(), new RangeRedelivery(connector), new DeleteGroup());
     }
 
     /** Returns whether a queue of the REST interface is a stream. */

@@ -141,6 +141,19 @@ final class OwnerOperation<A, R> {
                             Effect.ONCE,
                             (at, queue, request) -> at.redelivery(queue).run(request));
 
+    static final OwnerOperation<StreamRedelivery.Range, StreamRedelivery.Page> SETTLED =
+            of(
+                    question(
+                            FrameType.STREAM_SETTLED,
+                            form(StreamRedelivery.Range.class),
+                            form(StreamRedelivery.Page.class)),
+                    Effect.REPEATABLE,
+                    (at, queue, range) -> {
+                        // The page has ordering keys, which are part of the messages.
+                        at.readable(queue);
+                        return at.redelivery(queue).settled(range);
+                    });
+
     private final MemberQuestion<Request<A>, Optional<R>> question;
     private final Effect effect;
     private final Body<A, CompletableFuture<R>> body;
@@ -223,6 +236,7 @@ final class OwnerOperation<A, R> {
                         READ,
                         SEEK,
                         REDELIVER,
+                        SETTLED,
                         DELETE_GROUP)
                 .forEach(operation -> operation.serve(requests, access));
     }

@@ -7,6 +7,7 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -249,6 +250,14 @@ public final class QueueAdministration {
                         OwnerOperation.REDELIVER,
                         stream,
                         new StreamRedelivery.Request(group, messages));
+    }
+
+    /**
+     * Returns the first of the messages from a position on that a group of a stream has settled.
+     */
+    public StreamRedelivery.Page settled(String stream, String group, StreamPosition from) {
+        return new OwnerCalls(placement, permissions, this)
+                .run(OwnerOperation.SETTLED, stream, new StreamRedelivery.Range(group, from));
     }
 
     StreamRedelivery redelivery(String stream) {

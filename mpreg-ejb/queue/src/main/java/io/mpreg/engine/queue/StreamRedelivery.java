@@ -2,7 +2,9 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
@@ -46,7 +48,20 @@ public final class StreamRedelivery {
         MOVED
     }
 
+    /** A message that a group has settled. */
+    public record Settled(Ulid id, long offset, Optional<String> orderingKey) {}
+
+    /**
+     * The settled messages among some consecutive ones.
+     *
+     * @param next the offset behind those
+     * @param epoch the present one of the group
+     */
+    public record Page(List<Settled> messages, long next, long epoch) {}
+
     record Request(String group, List<Wanted> messages) {}
+
+    record Range(String group, StreamPosition from) {}
 
     private final QueuePlacement placement;
     private final LiveQueue queue;
@@ -56,6 +71,35 @@ public final class StreamRedelivery {
         this.placement = placement;
         this.queue = queue;
         this.stream = queue.stream("a redelivery");
+    }
+
+    /** Reads up to {@link #MAX_MESSAGES}. As a seek does, it leaves out those that have expired. */
+    Page settled(Range range) {
+        List<LoadedMessage> read = new ArrayList<>();
+        long next = stream.read(range.from, MAX_MESSAGES, read);
+        long now = queue.shared().millis();
+        return queue.call(
+                state -> {
+                    StreamGroups groups = state.streamGroups();
+                    StreamGroups.Place group =
+                            groups.placeOf(range.group)
+                                    .orElseThrow(
+                                            () ->
+                                                    MpregRequestException.notFound(
+                                                            "group", range.group));
+                    List<Settled> settled =
+                            read.stream()
+                                    .filter(one -> now < one.head().terms().expiresAt())
+                                    .filter(one -> groups.hasPassed(range.group, one.offset()))
+                                    .map(StreamRedelivery::settled)
+                                    .toList();
+                    return new Page(settled, next, group.epoch());
+                });
+    }
+
+    private static Settled settled(LoadedMessage message) {
+        return new Settled(
+                message.head().id(), message.offset(), message.head().terms().orderingKey());
     }
 
     /**

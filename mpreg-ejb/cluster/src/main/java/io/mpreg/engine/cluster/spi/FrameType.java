@@ -88,6 +88,7 @@ public enum FrameType {
     STREAM_SEEK(133),
     STREAM_DELETE_GROUP(134),
     STREAM_REDELIVER(222),
+    STREAM_SETTLED(223),
     // The number 135 was used up to 0.4.0.
     STREAM_PROBE(136),
 

@@ -97,6 +97,7 @@ public final class Routes {
 
         addAtQueue("GET /queues/{queue}/stream", StreamResource::read);
         table.add("POST /queues/{queue}/groups/seek", StreamResource::seek);
+        table.add("POST /queues/{queue}/groups/redeliver", RedeliveryResource::redeliver);
         table.add("POST /queues/{queue}/groups/delete", StreamResource::deleteGroup);
 
         TaskResource tasks = new TaskResource(platform);

@@ -213,6 +213,14 @@ public final class StreamGroups {
                                         .map(feed -> new Place(group.bit, feed.cursor().epoch())));
     }
 
+    /** Returns whether a group has settled an offset, or has begun behind it. */
+    public boolean hasPassed(String name, long offset) {
+        return groups.find(name)
+                .map(group -> group.feed)
+                .filter(feed -> feed.cursor().lowest(offset) != offset)
+                .isPresent();
+    }
+
     public boolean exists(String name) {
         return groups.find(name).isPresent();
     }

@@ -101,6 +101,16 @@ public final class LiveStream {
         return reader.find(offset);
     }
 
+    /**
+     * Reads some messages with their terms, fewer if they are large.
+     *
+     * @return the offset at which the next read begins
+     */
+    public long read(StreamPosition from, int count, List<LoadedMessage> into) {
+        queue.checkOpen();
+        return reader.read(reader.resolve(from).offset(), count, into);
+    }
+
     /** Works like {@link StreamReader#search}. */
     public Map<Ulid, Long> search(Set<Ulid> ids) {
         return reader.search(ids);
