@@ -129,8 +129,9 @@ final class StandbyFault {
         List<String> names = new ArrayList<>(named.stream().map(StandbyFault::name).toList());
         List<String> messages = new ArrayList<>();
         for (String claim : vanished(claims, CLAIMS)) {
-            // The end of a saga has a second row, whose id is no message's.
-            if (!ids.remove(claim.split(" ", 2)[0]) && !claim.endsWith("ledger-ends")) {
+            // These have a second row, whose id is no message's. Their work is compared below.
+            boolean twice = claim.endsWith("ledger-ends") || claim.endsWith("ledger-receipts");
+            if (!ids.remove(claim.split(" ", 2)[0]) && !twice) {
                 messages.add(claim);
             }
         }
@@ -187,5 +188,6 @@ final class StandbyFault {
         expect.promptly("receipts", "kind = 'STREAM'");
         site.pass(Duration.ofSeconds(2));
         findings.addAll(new Judge(tables).doubled("bookings"));
+        findings.addAll(new Judge(tables).doubled("receipts"));
     }
 }

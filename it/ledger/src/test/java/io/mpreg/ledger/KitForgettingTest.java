@@ -33,6 +33,8 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A database that goes back in time. The ledger's fault {@code standby} has a real failover. */
 class KitForgettingTest extends PostgresFixture {
@@ -69,6 +71,9 @@ class KitForgettingTest extends PostgresFixture {
         public void bill(String order) throws SQLException {
             book(order, "invoice");
             send("mail", order);
+            if (order.equals("twin")) {
+                send("mail", order);
+            }
         }
 
         @MpregConsumer(queue = "mail", maxRetries = 0)
@@ -213,6 +218,87 @@ class KitForgettingTest extends PostgresFixture {
         rest("POST", LIST + "/redeliver");
         pass(3);
         assertThat(tables.count("booked WHERE what = 'invoice'")).isEqualTo(3);
+    }
+
+    /** Lets the database forget an invoice whose mail is still in its queue. */
+    private void forgetInvoice(String order) throws Exception {
+        rest("POST", "/queues/mail/pause");
+        backUp("standby");
+        order(order);
+        pass(3);
+        restore("standby");
+        rest("POST", "/queues/mail/resume");
+        pass(15);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lost, true, 1", "twin, true, 2", "lost, false, 2"})
+    void aSendThatARepairRepeatsTakesEffectOnce(String order, String option, int mails)
+            throws Exception {
+        start(1, "mpreg.client.repeat-ids", option);
+        forgetInvoice(order);
+
+        rest("POST", LIST + "/redeliver");
+        pass(3);
+
+        assertThat(tables.count("booked WHERE id <> 'first' AND what = 'invoice'")).isEqualTo(1);
+        assertThat(tables.count("booked WHERE id <> 'first' AND what = 'mail'")).isEqualTo(mails);
+    }
+
+    @Test
+    void anOutboxRowThatComesBackRepeatsOnlyTheForgottenWork() throws Exception {
+        start(1);
+        rest("POST", "/queues/mail/pause");
+        tables.execute(
+                """
+                DROP TABLE IF EXISTS relayed; CREATE TABLE relayed AS TABLE MPREG_OUTBOX;
+                CREATE OR REPLACE FUNCTION keep() RETURNS trigger LANGUAGE plpgsql AS
+                $$ BEGIN INSERT INTO relayed SELECT OLD.*; RETURN OLD; END $$;
+                CREATE TRIGGER kept AFTER DELETE ON MPREG_OUTBOX FOR EACH ROW EXECUTE FUNCTION keep()
+                """);
+        backUp("standby");
+        order("lost");
+        pass(10);
+        // A later delivery lets the queue forget the first.
+        order("next");
+        pass(10);
+        // The standby has the order's row, and nothing later.
+        tables.execute(
+                "INSERT INTO standby_MPREG_OUTBOX SELECT * FROM relayed ORDER BY SEQ LIMIT 1");
+        restore("standby");
+        pass(15);
+        rest("POST", "/queues/mail/resume");
+        pass(3);
+
+        assertThat(tables.texts("SELECT what FROM booked WHERE id = 'lost'"))
+                .containsExactlyInAnyOrder("invoice", "mail");
+    }
+
+    @Test
+    void aRangeOfAStreamRepairsARestoreWithoutDoublingWhatTheBackupHas() throws Exception {
+        start(1);
+        backUp("sunday");
+        order("lost");
+        pass(10);
+        cluster.node("a").kill();
+        restore("sunday");
+        cluster.node("a").restart();
+        order("later");
+        pass(15);
+
+        for (int i = 0; i < 2; i++) {
+            operator.rest(
+                    cluster.node("a"),
+                    "POST",
+                    "/queues/orders/groups/redeliver",
+                    Map.of("group", "billing", "from", "FIRST"));
+            pass(3);
+        }
+
+        for (String what : List.of("invoice", "mail")) {
+            assertThat(tables.texts("SELECT id FROM booked WHERE what = '" + what + "'"))
+                    .containsExactlyInAnyOrder("first", "lost", "later");
+        }
     }
 
     @Test

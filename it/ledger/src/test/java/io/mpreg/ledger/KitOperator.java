@@ -9,6 +9,7 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.test.ClusterNode;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
+import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -26,8 +27,21 @@ final class KitOperator implements AutoCloseable {
 
     /** Sends a request without a body to the REST API of a node, and returns its success. */
     Fields rest(ClusterNode at, String method, String path) throws ReflectiveOperationException {
-        RestRequest request =
-                new RestRequest(method, path, "", Map.of(), InputStream.nullInputStream());
+        return answer(
+                at, new RestRequest(method, path, "", Map.of(), InputStream.nullInputStream()));
+    }
+
+    /** Does the same with a body. */
+    Fields rest(ClusterNode at, String method, String path, Map<String, ?> body)
+            throws ReflectiveOperationException {
+        Map<String, String> headers = Map.of("content-type", "application/json");
+        return answer(
+                at,
+                new RestRequest(
+                        method, path, "", headers, new ByteArrayInputStream(Json.write(body))));
+    }
+
+    private Fields answer(ClusterNode at, RestRequest request) throws ReflectiveOperationException {
         RestResponse response = restOf(node(at)).answer(Caller.local("operator"), request);
         if (response.status() != 200) {
             throw new IllegalStateException(response.body().text());

@@ -8,7 +8,7 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.api.workflow.WorkflowState;
-import io.mpreg.wire.rpc.EndIds;
+import io.mpreg.wire.transaction.RepeatIds;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -78,7 +78,7 @@ class RecoveredWorkflowsTest {
 
         List<List<Ulid>> ids =
                 lab.at("a").browse("ends", 10).stream()
-                        .map(end -> EndIds.of(end.messageId(), end.headers()))
+                        .map(end -> RepeatIds.of(end.messageId(), end.headers()))
                         .toList();
         assertThat(ids).hasSize(2).doesNotHaveDuplicates();
         assertThat(ids.get(0).get(1)).isEqualTo(ids.get(1).get(1));
@@ -97,7 +97,7 @@ class RecoveredWorkflowsTest {
         assertThat(lab.log.warnings)
                 .anyMatch(line -> line.contains("'order' has ended as CANCELLED and as SUCCEEDED"));
         assertThat(lab.at("a").browse("ends", 10))
-                .extracting(end -> EndIds.of(end.messageId(), end.headers()).get(1))
+                .extracting(end -> RepeatIds.of(end.messageId(), end.headers()).get(1))
                 .hasSize(2)
                 .doesNotHaveDuplicates();
         assertThat(state()).isEqualTo(WorkflowState.SUCCEEDED);

@@ -169,6 +169,13 @@ public enum EditionOption {
     OUTBOX_TAKES_PLAIN(false, false, false, false, true),
 
     /**
+     * If a durable method runs again for a message or step, and sends the same again, the inbox of
+     * the receiver takes only one of the two. That costs the receiver a second row for each message
+     * of such a method. If false, both take effect.
+     */
+    REPEAT_IDS(false, false, false, false, true),
+
+    /**
      * In a script, {@code mpreg check} leaves the alerts that a cause explains out of its line. If
      * false, they follow the cause. A terminal never shows them there.
      */

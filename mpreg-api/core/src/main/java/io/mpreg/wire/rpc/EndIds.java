@@ -1,10 +1,10 @@
 package io.mpreg.wire.rpc;
 
-import io.mpreg.api.Headers;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.wire.Sha256;
 import io.mpreg.wire.json.Json;
+import io.mpreg.wire.transaction.RepeatIds;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -15,13 +15,10 @@ import java.util.List;
  */
 public final class EndIds {
 
-    /** The header with the message's id and that of the end, so that a copy of it means nothing. */
-    public static final String HEADER = "mpreg.end";
-
     private EndIds() {}
 
     /**
-     * Returns the header's value.
+     * Returns the value of {@link RepeatIds#HEADER}.
      *
      * @param run the id of the workflow's start
      */
@@ -30,7 +27,7 @@ public final class EndIds {
                 ByteBuffer.wrap(
                         Sha256.digest()
                                 .digest(Json.write(List.of(workflow, run, effect(state).name()))));
-        return message + "/" + new Ulid(digest.getLong(), digest.getLong());
+        return RepeatIds.header(message, new Ulid(digest.getLong(), digest.getLong()));
     }
 
     /** Returns whether two ends of one workflow contradict each other. */
@@ -41,17 +38,5 @@ public final class EndIds {
     /* The side that lacks a cancellation only finds that the steps are undone. */
     private static WorkflowState effect(WorkflowState state) {
         return state == WorkflowState.CANCELLED ? WorkflowState.COMPENSATED : state;
-    }
-
-    /** Returns the id of a message, followed by that of the end that it announces, if any. */
-    public static List<Ulid> of(Ulid message, Headers headers) {
-        String value = headers.values().get(HEADER);
-        if (value == null || !value.startsWith(message + "/")) {
-            return List.of(message);
-        }
-        String end = value.substring(Ulid.LENGTH + 1);
-        return Ulid.isValid(end) && !Ulid.parse(end).equals(message)
-                ? List.of(message, Ulid.parse(end))
-                : List.of(message);
     }
 }

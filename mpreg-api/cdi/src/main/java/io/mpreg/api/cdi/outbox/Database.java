@@ -49,6 +49,7 @@ final class Database {
     private volatile String product = "";
     private volatile String address = "";
     private volatile String substring = "";
+    private volatile Optional<String> transactionId = Optional.empty();
     private volatile boolean outsideJta;
     private volatile boolean checked;
     private volatile boolean embedded;
@@ -158,6 +159,11 @@ final class Database {
 
     boolean isEmbedded() {
         return embedded;
+    }
+
+    /** Returns the expression of {@link Dialect#transactionId}. */
+    Optional<String> transactionId() {
+        return transactionId;
     }
 
     /** Returns a number that rises whenever the database has answered. */
@@ -422,6 +428,7 @@ final class Database {
                     isolation > Connection.TRANSACTION_READ_COMMITTED
                             && dialect.needsReadCommitted();
             tables.ensure(connection, dialect, failures);
+            transactionId = dialect.transactionId(connection);
             substring = dialect.substring(connection, tables.nameOf(TableSetup.OUTBOX));
         } catch (SQLException e) {
             throw failures.unusable(e, dialect);

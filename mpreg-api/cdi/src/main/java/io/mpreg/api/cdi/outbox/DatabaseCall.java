@@ -4,10 +4,12 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.outbox.dialect.SqlErrors;
 import io.mpreg.api.spi.RootCause;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One call of a durable method, from before its transaction until after it. If the database falls
@@ -63,6 +65,9 @@ public final class DatabaseCall implements AutoCloseable {
     /** The id of its transaction's session; 0 if that is unknown. */
     volatile long session;
 
+    /** The id of the transaction that has last inserted one of its rows; 0 if that is unknown. */
+    long transaction;
+
     private final Consumer<DatabaseCall> whenClosed;
     private final LockWaits waits;
     private final AtomicReference<State> state = new AtomicReference<>(State.BEFORE_METHOD);
@@ -102,7 +107,7 @@ public final class DatabaseCall implements AutoCloseable {
                                         connection,
                                         database.dialect(),
                                         waits.hasLockedRows() ? 0 : RowWriter.WAIT_SECONDS,
-                                        id -> session = id));
+                                        returning(database)));
                     } catch (SQLException e) {
                         if (!SqlErrors.isLockTimeout(e) && !SqlErrors.isCancelled(e)) {
                             throw e;
@@ -117,6 +122,20 @@ public final class DatabaseCall implements AutoCloseable {
                                 null);
                     }
                 });
+    }
+
+    private RowWriter.@Nullable Returning returning(Database database) {
+        String transactionId = database.transactionId().orElse("0");
+        return database.dialect()
+                .sessionId()
+                .map(id -> new RowWriter.Returning(id + ", " + transactionId, this::readIds))
+                .orElse(null);
+    }
+
+    private boolean readIds(ResultSet row) throws SQLException {
+        session = row.getLong(1);
+        transaction = row.getLong(2);
+        return true;
     }
 
     /** Notes that the method begins and returns true, or throws if the work was handed back. */

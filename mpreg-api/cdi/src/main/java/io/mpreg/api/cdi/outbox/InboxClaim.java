@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.outbox;
 
+import io.mpreg.api.Ulid;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,9 @@ import java.util.Optional;
  * row over by giving it its own mark. So the message is not skipped, and of two calls only the one
  * whose mark is in the row can commit the rest of its work.
  *
+ * <p>On PostgreSQL only the statement {@code COMMIT} can do that. So the rows are final at once,
+ * and a call that fails {@linkplain #withdraw withdraws} them if they have committed.
+ *
  * <p><b>Threads.</b> Confined to the method's thread.
  */
 public final class InboxClaim {
@@ -25,6 +29,7 @@ public final class InboxClaim {
     private final List<InboxKey> messages = new ArrayList<>();
     private final List<InboxTable.Key> rows = new ArrayList<>();
     private boolean tookOver;
+    private boolean finished;
 
     /**
      * Creates a claim without rows.
@@ -96,13 +101,45 @@ public final class InboxClaim {
     }
 
     /**
-     * Confirms the rows, as the last statement of the transaction.
+     * Confirms the rows, as the last work of the transaction.
      *
      * @return false if the database has rolled one back, or another call has taken it over; the
      *     transaction must then be rolled back
      */
     public boolean confirm() {
-        return write(writer -> table.change(writer, rows, mark, mark, expires));
+        finished = true;
+        return !needsConfirmation()
+                || write(writer -> table.change(writer, rows, mark, mark, expires));
+    }
+
+    /**
+     * Returns whether the database may have final rows of this claim, although its transaction has
+     * ended before {@link #confirm}.
+     */
+    public boolean mayHaveCommittedEarly() {
+        return !finished && call.transaction != 0;
+    }
+
+    /**
+     * Deletes the rows if they have committed early, and returns whether it has. The caller has a
+     * new transaction.
+     */
+    public boolean withdraw() {
+        // After a failover, another transaction can have that id, but its rows expire at another
+        // time.
+        return database.joined(
+                connection ->
+                        database.dialect().hasCommitted(connection, call.transaction)
+                                && table.delete(
+                                        new RowWriter(connection, database.dialect()),
+                                        rows,
+                                        expires,
+                                        expires));
+    }
+
+    /** Returns the id of its first message. */
+    public Ulid message() {
+        return messages.getFirst().message();
     }
 
     /** Returns whether the transaction still has its rows, where they need no confirmation. */

@@ -2,7 +2,7 @@ package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Delivery;
-import io.mpreg.wire.rpc.EndIds;
+import io.mpreg.wire.transaction.RepeatIds;
 import java.util.List;
 
 /**
@@ -18,7 +18,7 @@ public record InboxKey(String source, String group, Ulid message) implements Pro
         return of(
                 InboxTable.source(delivery),
                 group,
-                EndIds.of(delivery.messageId(), delivery.headers()));
+                RepeatIds.of(delivery.messageId(), delivery.headers()));
     }
 
     /** Returns the epoch of a stream's group for which a delivery counts; else 0. */

@@ -135,9 +135,14 @@ record InboxTable(InstantSource clock, Duration retention) {
             }
         }
         // Releases before 0.6 have not needed the right to update this table.
-        String delete = dialect.deleteByKey(TableSetup.INBOX);
-        return changesAll(writer, keys, some -> where(new Sql(dialect, delete), some, from, to))
-                && insertAll(writer, keys, value);
+        return delete(writer, keys, from, to) && insertAll(writer, keys, value);
+    }
+
+    /** Deletes rows, and returns false if the {@code EXPIRES} of one is outside a range. */
+    boolean delete(RowWriter writer, List<Key> keys, long from, long to) throws SQLException {
+        String delete = writer.dialect().deleteByKey(TableSetup.INBOX);
+        return changesAll(
+                writer, keys, some -> where(new Sql(writer.dialect(), delete), some, from, to));
     }
 
     /* For a list of keys, a database may scan the table, and wait for the rows of other consumers. */

@@ -10,6 +10,7 @@ import io.mpreg.wire.transaction.OutboxOrder;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The work and the sends of one transaction, which its commit adds to the {@link CommitHistory}.
@@ -25,6 +26,7 @@ public final class OpenCommit {
     private final List<Sent> sent = new ArrayList<>(0);
     private String method = "";
     private int sends;
+    private int numbered;
     private boolean ended;
 
     OpenCommit(CommitAudit audit, InstantSource clock, long expires) {
@@ -37,6 +39,21 @@ public final class OpenCommit {
     public synchronized void does(String receiver, Subject subject, ProofRow row) {
         method = receiver;
         items.add(new Item(subject, row));
+    }
+
+    /**
+     * The origin of a send.
+     *
+     * @param work the row of the message or step for which it is sent
+     * @param number its place among the sends of the transaction
+     */
+    public record Origin(ProofRow work, int number) {}
+
+    /** Returns the origin of the next send; empty unless the transaction does one piece of work. */
+    public synchronized Optional<Origin> nextOrigin() {
+        return items.size() == 1
+                ? Optional.of(new Origin(items.getFirst().row(), ++numbered))
+                : Optional.empty();
     }
 
     /** Adds an operation that leaves with the commit. A needless invalidation does no harm. */

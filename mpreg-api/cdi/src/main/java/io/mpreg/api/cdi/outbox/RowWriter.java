@@ -7,8 +7,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,11 +15,10 @@ import org.jspecify.annotations.Nullable;
  * transaction may have that key, and its server may be silent, so each waits only briefly.
  *
  * @param waitSeconds the longest wait; 0 for none, where the database can do that
- * @param session gets the id of the transaction's session, where an insert can return it; null if
- *     it is not needed
+ * @param returning the values that an insert returns; null for none
  */
 record RowWriter(
-        Connection connection, Dialect dialect, int waitSeconds, @Nullable LongConsumer session) {
+        Connection connection, Dialect dialect, int waitSeconds, @Nullable Returning returning) {
 
     /** Long enough for a transaction that is committing. */
     static final int WAIT_SECONDS = 3;
@@ -32,6 +29,9 @@ record RowWriter(
         void bind(PreparedStatement statement) throws SQLException;
     }
 
+    /** Expressions that travel with an insert, and so cost no statement of their own. */
+    record Returning(String expressions, Dialect.Reader<?> reader) {}
+
     /** Creates a writer that asks the database nothing about sessions. */
     RowWriter(Connection connection, Dialect dialect) {
         this(connection, dialect, WAIT_SECONDS, null);
@@ -40,12 +40,14 @@ record RowWriter(
     /** Inserts a row, and returns false if its key is taken. */
     boolean insert(String sql, Values values) throws SQLException {
         return run(
-                sessionId().map(id -> sql + " RETURNING " + id).orElse(sql),
+                returning == null ? sql : sql + " RETURNING " + returning.expressions,
                 statement -> {
                     values.bind(statement);
-                    if (statement.execute() && session != null) {
+                    if (statement.execute() && returning != null) {
                         try (ResultSet row = statement.getResultSet()) {
-                            session.accept(row.next() ? row.getLong(1) : 0);
+                            if (row.next()) {
+                                returning.reader.read(row);
+                            }
                         }
                     }
                     return true;
@@ -54,7 +56,7 @@ record RowWriter(
 
     /** Inserts rows, and returns false if one of their keys is taken. */
     boolean insertAll(String sql, List<Values> rows) throws SQLException {
-        int alone = refusesLocks() ? rows.size() : sessionId().isPresent() ? 1 : 0;
+        int alone = refusesLocks() ? rows.size() : returning != null ? 1 : 0;
         for (Values row : rows.subList(0, alone)) {
             if (!insert(sql, row)) {
                 return false;
@@ -111,10 +113,6 @@ record RowWriter(
     @FunctionalInterface
     private interface Execution {
         boolean of(PreparedStatement statement) throws SQLException;
-    }
-
-    private Optional<String> sessionId() {
-        return session == null ? Optional.empty() : dialect.sessionId();
     }
 
     private boolean refusesLocks() {

@@ -297,10 +297,11 @@ public final class ApplicationTransactions {
         // The database keeps what a failed try has written, so its invalidations stay too.
         boolean inTry = withdraws() && !(operation instanceof DeferredOperation.Invalidate);
         BooleanSupplier move = () -> false;
+        DeferredOperation stored = template.isEmpty() ? identified(service, operation) : operation;
         if (inTry
                 || template.isPresent()
                 || (operation instanceof DeferredOperation.Call && work.allowsChanges())) {
-            JoinedWork.Entry entry = work.addChangeable(operation, template.isPresent());
+            JoinedWork.Entry entry = work.addChangeable(stored, template.isPresent());
             Runnable forget =
                     template.map(gaps -> ids.finishLater(service, gaps, entry)).orElse(() -> {});
             BooleanSupplier withdrawal =
@@ -314,12 +315,30 @@ public final class ApplicationTransactions {
                 move = () -> entry.isWithdrawable() && withdrawal.getAsBoolean();
             }
         } else {
-            work.add(operation);
+            work.add(stored);
         }
         if (operation instanceof DeferredOperation.Call call) {
             openStarts().add(call, work, move);
         }
         return operation;
+    }
+
+    /** Gives the message of a durable method the id that a repetition of this send would have. */
+    private DeferredOperation identified(Jta service, DeferredOperation operation) {
+        if (!application().settings().edition().has(EditionOption.REPEAT_IDS)) {
+            return operation;
+        }
+        return service.findWork(auditKey, AuditedWork.class)
+                .flatMap(work -> work.commit().nextOrigin())
+                .flatMap(this::repeatedSends)
+                .map(sends -> sends.identify(operation))
+                .orElse(operation);
+    }
+
+    private Optional<RepeatedSends> repeatedSends(OpenCommit.Origin origin) {
+        return node.tryAttach()
+                .map(attached -> attached.client().node().cluster())
+                .map(cluster -> new RepeatedSends(cluster, application().identity(), origin));
     }
 
     private Payload encode(@Nullable Object content) {

@@ -20,8 +20,8 @@ import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.DistantConsumer;
 import io.mpreg.api.spi.RootCause;
 import io.mpreg.api.topic.Publication;
-import io.mpreg.wire.rpc.EndIds;
 import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.transaction.RepeatIds;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
@@ -218,11 +218,10 @@ public final class ConsumerTransaction {
         return transacted.reject();
     }
 
+    /* A repetition of the message shares its last key, so the sends of both have the same origin. */
     private void describe(OpenCommit commit, Delivery<?> delivery, String group) {
         commit.does(
-                name,
-                AuditedWork.subject(delivery, group),
-                InboxKey.of(delivery, group).getFirst());
+                name, AuditedWork.subject(delivery, group), InboxKey.of(delivery, group).getLast());
     }
 
     private Work work(Delivery<?> delivery, Consumer<String> handBack) {
@@ -287,7 +286,7 @@ public final class ConsumerTransaction {
                 InboxKey.of(
                         receiver,
                         transactions.application().identity(),
-                        EndIds.of(message, headers));
+                        RepeatIds.of(message, headers));
         return transact(
                 keys,
                 new Work(name, "a message of " + source, message, HandBack.ANY_TIME, handBack),
@@ -295,7 +294,7 @@ public final class ConsumerTransaction {
                         commit.does(
                                 name,
                                 AuditedWork.subject(kind, target, message, headers),
-                                keys.getFirst()),
+                                keys.getLast()),
                 timeout,
                 () -> {
                     body.call();
@@ -352,7 +351,6 @@ public final class ConsumerTransaction {
         if (outbox == null) {
             return transact(kind, timeout, () -> true, body, () -> true);
         }
-        Jta jta = Objects.requireNonNull(transactions.findJta());
         return watched(
                 work,
                 call -> {
@@ -360,26 +358,63 @@ public final class ConsumerTransaction {
                     audited.accept(commit);
                     InboxClaim claim = outbox.inbox().claim(call);
                     return transact(
-                            kind,
+                            claim,
                             timeout,
                             () ->
                                     claims.test(claim)
                                             && transactions.audit(commit)
                                             && call.enterMethod(),
-                            () -> {
-                                boolean commits = body.call();
-                                if (commits && claim.needsConfirmation()) {
-                                    jta.afterFlush(claim::confirm);
-                                }
-                                return commits;
-                            },
-                            // PostgreSQL never goes on in a new transaction, so the state of its
-                            // driver saves the query.
-                            () ->
-                                    claim.needsConfirmation()
-                                            || (outbox.abortsAtFailure() && jta.seesPostgresql())
-                                            || claim.exists());
+                            body);
                 });
+    }
+
+    private boolean transact(
+            InboxClaim claim, Duration timeout, BooleanSupplier begins, Callable<Boolean> body)
+            throws Exception {
+        Jta jta = Objects.requireNonNull(transactions.findJta());
+        JdbcOutbox outbox = transactions.outbox().orElseThrow();
+        AtomicBoolean called = new AtomicBoolean();
+        try {
+            return transact(
+                    kind,
+                    timeout,
+                    begins,
+                    () -> {
+                        called.set(true);
+                        boolean commits = body.call();
+                        if (commits) {
+                            jta.afterFlush(claim::confirm);
+                        }
+                        return commits;
+                    },
+                    // PostgreSQL never goes on in a new transaction, so the state of its driver
+                    // saves the query.
+                    () ->
+                            claim.needsConfirmation()
+                                    || (outbox.abortsAtFailure() && jta.seesPostgresql())
+                                    || claim.exists());
+        } finally {
+            if (called.get() && claim.mayHaveCommittedEarly() && obstacle().isEmpty()) {
+                withdraw(jta, claim);
+            }
+        }
+    }
+
+    private void withdraw(Jta jta, InboxClaim claim) {
+        try {
+            jta.transact(
+                    Jta.BRIEF,
+                    () -> {
+                        boolean early = claim.withdraw();
+                        if (early) {
+                            TransactionTrouble.logEarlyCommit(kind, member, claim.message());
+                        }
+                        return early;
+                    });
+        } catch (Exception e) {
+            // The method's own failure is the one to report.
+            LOG.log(System.Logger.Level.DEBUG, "the look for an early commit has failed", e);
+        }
     }
 
     /** The transactions of one call. */

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Jta implements ThreadTransaction {
 
+    /** The timeout of a transaction that only reads or writes rows of MPREG. */
+    static final Duration BRIEF = Duration.ofMinutes(1);
+
     /** The longest timeout whose milliseconds fit into an int. */
     private static final int MAX_TIMEOUT_SECONDS = Integer.MAX_VALUE / 1000;
 

@@ -35,9 +35,6 @@ import java.util.function.Supplier;
  */
 public final class StepTransaction {
 
-    /** The timeout of a transaction that only reads or writes the row. */
-    private static final Duration BRIEF = Duration.ofMinutes(1);
-
     private final ConsumerTransaction around;
     private final ApplicationTransactions transactions;
     private final Method member;
@@ -144,7 +141,7 @@ public final class StepTransaction {
             // A try takes its key last, so it would run the method only to wait then.
             around.transact(
                     kind(terms),
-                    BRIEF,
+                    Jta.BRIEF,
                     () -> rows().insert(call, key, StepOutcome.VOID),
                     () -> false,
                     () -> true);
@@ -238,7 +235,7 @@ public final class StepTransaction {
     /** Stores an outcome that has no effects, and returns it or the one that came first. */
     private StepOutcome settle(DatabaseCall call, StepKey key, StepOutcome outcome)
             throws Exception {
-        jta().transact(BRIEF, () -> rows().insert(call, key, outcome));
+        jta().transact(Jta.BRIEF, () -> rows().insert(call, key, outcome));
         return find(key).orElseThrow();
     }
 
@@ -249,7 +246,7 @@ public final class StepTransaction {
     private Optional<StepOutcome> find(StepKey key) throws Exception {
         List<StepOutcome> found = new ArrayList<>(1);
         jta().transact(
-                        BRIEF,
+                        Jta.BRIEF,
                         () -> {
                             rows().find(key).ifPresent(found::add);
                             return true;

@@ -136,7 +136,7 @@ enum TransactionTrouble {
                 System.Logger.Level.WARNING,
                 OWN
                         + kind.describe(method)
-                        + " was committed early, as by TRUNCATE, DDL or a procedure; use DELETE, or a NOT_SUPPORTED bean for that statement. The try for message "
+                        + " was committed early, as by TRUNCATE, DDL, COMMIT or a procedure; use DELETE, or a NOT_SUPPORTED bean for that statement. The try for message "
                         + message
                         + " has not finished, so the method runs again, and repeats the work and the sends before that statement");
     }

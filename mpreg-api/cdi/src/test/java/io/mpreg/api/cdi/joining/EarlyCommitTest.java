@@ -1,6 +1,7 @@
 package io.mpreg.api.cdi.joining;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.mpreg.api.Payload;
 import io.mpreg.api.cdi.outbox.dialect.Dialect;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A consumer with a statement that commits its transaction. */
 @ParameterizedClass
-@ValueSource(strings = {"h2", "mariadb"})
+@ValueSource(strings = {"h2", "mariadb", "postgresql"})
 @Tag("external")
 class EarlyCommitTest extends TransactionFixture {
 
@@ -31,8 +32,11 @@ class EarlyCommitTest extends TransactionFixture {
         }
     }
 
+    private final boolean postgresql;
+
     EarlyCommitTest(String database) {
         super(database);
+        postgresql = database.equals("postgresql");
     }
 
     @BeforeEach
@@ -52,8 +56,12 @@ class EarlyCommitTest extends TransactionFixture {
         return node.queues.awaitSettlement();
     }
 
+    private void commitEarly() throws Exception {
+        server.sql(postgresql ? "COMMIT" : "TRUNCATE TABLE STAGING");
+    }
+
     private boolean load(int id, boolean fails) throws Exception {
-        server.sql("TRUNCATE TABLE STAGING");
+        commitEarly();
         server.sql("INSERT INTO LOADED VALUES (" + id + ")");
         if (fails) {
             throw new IllegalStateException("a bad line");
@@ -68,14 +76,14 @@ class EarlyCommitTest extends TransactionFixture {
     }
 
     @Test
-    void aFailureAfterTruncateIsRetriedAndASendBeforeItStays() throws Exception {
+    void aFailureAfterItIsRetriedAndASendBeforeItStays() throws Exception {
         startImport();
 
         String settlement =
                 deliver(
                         () -> {
                             mpreg.queues().send("before", 1);
-                            server.sql("TRUNCATE TABLE STAGING");
+                            commitEarly();
                             mpreg.queues().send("after", 1);
                             throw new IllegalStateException("a bad line");
                         });
@@ -111,7 +119,21 @@ class EarlyCommitTest extends TransactionFixture {
     }
 
     @Test
+    void aFailedStatementAfterItIsRetried() throws Exception {
+        startImport();
+        assertThat(
+                        deliver(
+                                () -> {
+                                    commitEarly();
+                                    return server.sql("INSERT INTO MISSING VALUES (1)");
+                                }))
+                .startsWith("nack");
+        assertOnlyTheNextTryLoads();
+    }
+
+    @Test
     void aUserWhoMayNotUpdateTheInboxConfirmsToo() throws Exception {
+        assumeFalse(postgresql, "its rows need no update");
         for (String statement :
                 Dialect.named(server.url.contains("h2") ? "H2" : "MariaDB").create("MPREG_")) {
             server.sql(statement);

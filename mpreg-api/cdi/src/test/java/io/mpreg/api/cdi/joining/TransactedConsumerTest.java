@@ -12,6 +12,7 @@ import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.wire.rpc.EndIds;
+import io.mpreg.wire.transaction.RepeatIds;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Singleton;
@@ -128,7 +129,7 @@ class TransactedConsumerTest extends TransactionFixture {
             node.queues.messageId = new Ulid(1, i);
             node.queues.headers =
                     Headers.of(
-                            EndIds.HEADER,
+                            RepeatIds.HEADER,
                             EndIds.header(
                                     node.queues.messageId,
                                     "order",

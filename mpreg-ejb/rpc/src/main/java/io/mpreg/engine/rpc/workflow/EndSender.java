@@ -16,6 +16,7 @@ import io.mpreg.engine.time.MessageSeries;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.rpc.EndIds;
+import io.mpreg.wire.transaction.RepeatIds;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Map;
@@ -108,7 +109,7 @@ public final class EndSender {
                                 call.requestId(),
                                 EndTarget.STATE,
                                 state.name(),
-                                EndIds.HEADER,
+                                RepeatIds.HEADER,
                                 EndIds.header(id, call.requestId(), call.run(), state),
                                 Headers.CORRELATION_ID,
                                 call.correlationId()));

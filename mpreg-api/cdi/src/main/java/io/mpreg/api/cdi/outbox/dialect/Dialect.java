@@ -322,6 +322,19 @@ public abstract sealed class Dialect
         return Optional.empty();
     }
 
+    /**
+     * Returns the expression for the id of the transaction that evaluates it, if the database has
+     * {@link #hasCommitted} too. The connection must commit each statement.
+     */
+    public Optional<String> transactionId(Connection connection) {
+        return Optional.empty();
+    }
+
+    /** Returns whether the transaction of a {@link #transactionId} has committed. */
+    public boolean hasCommitted(Connection connection, long transaction) throws SQLException {
+        return false;
+    }
+
     /** Returns the id of a connection's session; 0 if the database does not tell. */
     public final long sessionOf(Connection connection) throws SQLException {
         if (sessionId().isEmpty()) {

@@ -143,6 +143,27 @@ final class Postgresql extends Dialect {
         return Optional.of("pg_backend_pid()");
     }
 
+    /* Other databases that speak its protocol lack these functions. */
+    @Override
+    public Optional<String> transactionId(Connection connection) {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SELECT txid_status(txid_current())");
+            return Optional.of("txid_current()");
+        } catch (SQLException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public boolean hasCommitted(Connection connection, long transaction) throws SQLException {
+        return first(
+                        connection,
+                        "SELECT txid_status(?)",
+                        row -> "committed".equals(row.getString(1)),
+                        transaction)
+                .orElse(false);
+    }
+
     @Override
     public boolean canRefuseLocks() {
         return true;
