@@ -97,7 +97,9 @@ final class OutboxMonitor implements MonitorLoop.Source {
         if (stranded.isSearchDue()) {
             database.single(connection -> stranded.search(connection, database.dialect()));
         }
-        return audit.apply(stranded.reading()).with("overflows", (double) memory.overflows());
+        return audit.apply(stranded.reading())
+                .with("overflows", (double) memory.overflows())
+                .with("missingRows", (double) memory.misses());
     }
 
     /**

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.outbox;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.wire.JdbcUrls;
+import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -175,6 +176,12 @@ final class RoutingCheck {
                     routes = true;
                     database.stranded().areInOtherDatabases();
                 }
+            }
+            if (misses != missesSeen && millis.getAsLong() >= doubtsUntil) {
+                LOG.log(
+                        Level.INFO,
+                        "the outbox lacks the row of a committed transaction, {0}. That is right after a rollback to a savepoint, or if another server has relayed it. Otherwise the data source has led that transaction to another database, where the message stays",
+                        LogText.of(memory.lastMiss()));
             }
             if (misses != missesSeen || routes) {
                 missesSeen = misses;

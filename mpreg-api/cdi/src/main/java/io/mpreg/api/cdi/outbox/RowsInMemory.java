@@ -5,7 +5,9 @@ import io.mpreg.api.spi.Identity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Copies of the rows that this application is writing, so that its relay need not search the table
@@ -36,6 +38,8 @@ final class RowsInMemory {
 
     /** The committed rows that the relay has not found in the table. */
     private long misses;
+
+    private String lastMiss = "";
 
     /** The open transactions that have a row without a copy. */
     private int overflowing;
@@ -75,8 +79,22 @@ final class RowsInMemory {
     }
 
     /** Counts copies without a row, for the {@link RoutingCheck}. */
-    synchronized void missed(int rows) {
-        misses += rows;
+    synchronized void missed(List<OutboxRow> copies, List<OutboxRow> present) {
+        if (present.size() < copies.size()) {
+            misses += copies.size() - present.size();
+            Set<String> found =
+                    present.stream().map(row -> row.head.id()).collect(Collectors.toSet());
+            copies.stream()
+                    .map(row -> row.head)
+                    .filter(head -> !found.contains(head.id()))
+                    .findFirst()
+                    .ifPresent(head -> lastMiss = head.destination() + " as " + head.id());
+        }
+    }
+
+    /** Returns the destination and id of a row of the latest miss. */
+    synchronized String lastMiss() {
+        return lastMiss;
     }
 
     synchronized long misses() {

@@ -183,7 +183,7 @@ final class WriterRelay {
         keepFromOlderRelays(copies.stream().map(row -> row.head));
         List<OutboxRow> batch =
                 database.single(connection -> rows.present(connection, copies, claim::isUnchanged));
-        memory.missed(copies.size() - batch.size());
+        memory.missed(copies, batch);
         behind = transfer(node, batch, now) < copies.size();
         return true;
     }

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.api.LogLines;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cdi.fake.Partial;
 import io.mpreg.api.edition.Edition;
@@ -142,11 +143,17 @@ class RoutingCheckTest extends OutboxFixture {
 
     @Test
     void aRowBehindTheSameUrlRaisesAnAlertAtTheNextSendThere() throws Exception {
-        try (Connection tenant = anotherDatabase();
+        try (LogLines log = new LogLines(OutboxRelay.class.getName());
+                Connection tenant = anotherDatabase();
                 Connection same = server.connect()) {
             send(tenant, homeUrl(), false);
             send(same, homeUrl(), false);
             assertThat(monitor.read().status()).isEqualTo(HealthStatus.HEALTHY);
+            assertThat(monitor.read().values()).containsEntry("missingRows", 1.0);
+            assertThat(log.with("lacks the row of a committed transaction"))
+                    .singleElement()
+                    .asString()
+                    .contains("SEND q as ");
             send(tenant, homeUrl(), false);
             send(same, homeUrl(), false);
             assertThatThrownBy(() -> send(tenant, homeUrl(), false))

@@ -147,7 +147,7 @@ final class Postgresql extends Dialect {
     @Override
     public Optional<String> transactionId(Connection connection) {
         try (Statement statement = connection.createStatement()) {
-            statement.execute("SELECT txid_status(txid_current())");
+            statement.execute("SELECT txid_status(txid_current_if_assigned())");
             return Optional.of("txid_current()");
         } catch (SQLException e) {
             return Optional.empty();
