@@ -570,20 +570,32 @@ class KitOwnTransactionTest extends PostgresFixture {
     }
 
     @Test
-    void eachKindRunsAgainAfterAStatementHasCommittedAndItsTryHasFailed() throws SQLException {
-        Set<String> tried = ConcurrentHashMap.newKeySet();
-        try (AgroalDataSource h2 = KitSite.pool("jdbc:h2:mem:early;LOCK_TIMEOUT=60000", "", "");
-                Connection connection = h2.getConnection();
-                Statement statement = connection.createStatement()) {
+    void eachKindRunsAgainAfterATruncateAndAFailure() throws SQLException {
+        try (AgroalDataSource h2 = KitSite.pool("jdbc:h2:mem:early;LOCK_TIMEOUT=60000", "", "")) {
             source = h2;
+            assertEachKindRunsAgain(
+                    work -> {
+                        sql("CREATE TABLE IF NOT EXISTS staging_" + callingMethod() + " (id INT)");
+                        sql("TRUNCATE TABLE staging_" + callingMethod());
+                    });
+        }
+    }
+
+    @Test
+    void eachKindRunsAgainAfterItsOwnCommitAndAFailure() throws SQLException {
+        assertEachKindRunsAgain(work -> sql("COMMIT"));
+    }
+
+    private void assertEachKindRunsAgain(Thing commits) throws SQLException {
+        Set<String> tried = ConcurrentHashMap.newKeySet();
+        try (Connection connection = source.getConnection();
+                Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE done (method VARCHAR)");
             start(
                     work -> {
-                        String method = callingMethod();
-                        sql("CREATE TABLE IF NOT EXISTS staging_" + method + " (id INT)");
-                        sql("TRUNCATE TABLE staging_" + method);
-                        sql("INSERT INTO done VALUES ('" + method + "')");
-                        if (tried.add(method)) {
+                        commits.in(work);
+                        sql("INSERT INTO done VALUES ('" + callingMethod() + "')");
+                        if (tried.add(callingMethod())) {
                             throw new IllegalStateException("the first try fails");
                         }
                     },
@@ -591,7 +603,8 @@ class KitOwnTransactionTest extends PostgresFixture {
                     "30m");
             cluster.advance(Duration.ofSeconds(10));
 
-            try (ResultSet done = statement.executeQuery("SELECT LISTAGG(method) FROM done")) {
+            try (ResultSet done =
+                    statement.executeQuery("SELECT STRING_AGG(method, ',') FROM done")) {
                 assertThat(done.next() ? String.valueOf(done.getString(1)).split(",") : null)
                         .containsExactlyInAnyOrder(
                                 "consume",
