@@ -121,6 +121,37 @@ class ForgottenCommandsTest extends ScriptedNode {
     }
 
     @Test
+    void aMistypedGroupIsNoFinishedRepair() {
+        replies.addAll(List.of("{'groups':[]}", WORK, "{'groups':[]}", WORK));
+        Result mistyped = run("outbox", "redeliver", "shop", "--group", "biling", "-y");
+        assertThat(mistyped.exit()).isOne();
+        assertThat(mistyped.err()).contains("no message of such a stream and group");
+        assertThat(run("outbox", "redeliver", "shop", "--group", "billing", "-y").exit()).isZero();
+    }
+
+    @Test
+    void aRangeWithoutAMessageFailsWithItsCause() throws IOException {
+        replies.addAll(List.of("{'nextOffset':1}", "{'messages':[],'next':1}"));
+        Result future = run("queue", "redeliver", "orders", "--from", "2999-01-01T00:00", "-y");
+        assertThat(future.exit()).isOne();
+        assertThat(future.err()).contains("choose an earlier position");
+
+        Path file = Files.writeString(home.resolve("orders.csv"), "ann;paid\n");
+        replies.addAll(List.of("{'nextOffset':1}", page(0, "ann")));
+        assertThat(
+                        run(
+                                        "queue",
+                                        "redeliver",
+                                        "orders",
+                                        "--from",
+                                        "0",
+                                        "--only",
+                                        file.toString())
+                                .err())
+                .contains("names none of the 1 message", "on each line");
+    }
+
+    @Test
     void aDismissalDeletesOnlyTheListThatItHasDescribed() {
         replies.addAll(List.of(WORK, SUMMARIES));
         assertThat(run("outbox", "dismiss", "shop", "--dry-run").out())

@@ -3,8 +3,10 @@ package io.mpreg.cli.command;
 import static io.mpreg.cli.connection.RestClient.path;
 import static io.mpreg.cli.terminal.Formats.count;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.connection.RestClient;
+import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Table;
 import java.nio.file.Path;
@@ -157,6 +159,7 @@ public final class ForgottenCommands extends BaseCommand {
             Row choice = Row.of("queue", queue, "group", group, "ids", ids);
             Row plan = rest().send("POST", path, choice.with("dryRun", true));
             if (plan.rows("groups").isEmpty()) {
+                requireListedNames();
                 terminal.result(
                         plan,
                         "No such message of a stream is left to redeliver. Other messages and steps need a repair by hand.");
@@ -179,15 +182,18 @@ public final class ForgottenCommands extends BaseCommand {
             }
         }
 
+        private List<Row> ofStreams() {
+            return rest()
+                    .list(path(PATH, application), Row.of(), Integer.MAX_VALUE)
+                    .rows("items")
+                    .stream()
+                    .filter(one -> one.text("kind").equals("STREAM"))
+                    .toList();
+        }
+
         private List<String> idsIn(Path file) {
             MessageChoice choice = MessageChoice.read(terminal, file);
-            List<Row> named =
-                    rest()
-                            .list(path(PATH, application), Row.of(), Integer.MAX_VALUE)
-                            .rows("items")
-                            .stream()
-                            .filter(one -> one.text("kind").equals("STREAM"))
-                            .toList();
+            List<Row> named = ofStreams();
             List<String> ids = choice.idsAmong(named);
             terminal.note(
                     "The file names %d of the %s of streams."
@@ -195,7 +201,24 @@ public final class ForgottenCommands extends BaseCommand {
             return ids;
         }
 
-        private static String effect(List<Row> groups) {
+        /* A mistyped name must not look like a finished repair. */
+        private void requireListedNames() {
+            if ((queue != null || group != null)
+                    && ofStreams().stream().noneMatch(this::hasNames)) {
+                throw CommandFailure.of(
+                        ErrorCode.NOT_FOUND.id(),
+                        "the list has no message of such a stream and group; see 'mpreg outbox forgotten "
+                                + application
+                                + "'");
+            }
+        }
+
+        private boolean hasNames(Row message) {
+            return (queue == null || queue.equals(message.text("source")))
+                    && (group == null || group.equals(message.text("group")));
+        }
+
+        private String effect(List<Row> groups) {
             return "This redelivers "
                     + groups.stream()
                             .map(
@@ -216,7 +239,7 @@ public final class ForgottenCommands extends BaseCommand {
                     + count(sum(groups, "sends"), "send")
                     + ", which may have left. "
                     + RangeRedelivery.REPEATED_SENDS
-                    + " Work whose order is forgotten too is done all the same; --only leaves it out.";
+                    + (only == null ? RangeRedelivery.FORGOTTEN_ORDERS : "");
         }
     }
 

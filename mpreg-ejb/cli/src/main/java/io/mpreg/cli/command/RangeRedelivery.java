@@ -4,6 +4,7 @@ import static io.mpreg.cli.connection.RestClient.path;
 import static io.mpreg.cli.terminal.Formats.count;
 import static java.util.Objects.requireNonNull;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.terminal.CommandFailure;
@@ -27,6 +28,9 @@ final class RangeRedelivery extends BaseCommand implements Runnable {
     static final String REPEATED_SENDS =
             "In edition 0.6, a receiver's inbox skips a send that equals the first.";
 
+    static final String FORGOTTEN_ORDERS =
+            " Work whose order is forgotten too is done all the same; --only leaves it out.";
+
     @Mixin StreamCommands.Group group = new StreamCommands.Group();
 
     @Option(
@@ -46,6 +50,9 @@ final class RangeRedelivery extends BaseCommand implements Runnable {
     /** The offset behind the stream's last message when the command has begun. */
     private long end;
 
+    /** The messages that the node has listed, whether the file names them or not. */
+    private long listed;
+
     RangeRedelivery(Connector connector) {
         super(connector);
     }
@@ -56,19 +63,35 @@ final class RangeRedelivery extends BaseCommand implements Runnable {
         end = (long) rest().get(path("queues", group.queue)).number("nextOffset");
         long planned = walk(false);
         if (planned == 0) {
-            terminal.result(
-                    Row.of("redelivered", 0),
-                    "From " + from + " on, " + group.title() + " has settled no such message.");
-            return;
+            throw nothingFound();
+        }
+        if (only != null) {
+            terminal.note(
+                    "The file names %d of the %s.".formatted(planned, count(listed, "message")));
         }
         confirmation.require(
                 terminal,
-                "This redelivers %s to %s. They come after the later messages of their keys. The inbox skips those that it has, unless they are older than its retention or than a seek. The others write their rows and send again. %s Work whose order is forgotten is done all the same; --only leaves it out."
-                        .formatted(count(planned, "message"), group.title(), REPEATED_SENDS));
+                "This redelivers %s to %s. They come after the later messages of their keys. The inbox skips those that it has, unless they are older than its retention or than a seek. The others write their rows and send again. %s%s"
+                        .formatted(
+                                count(planned, "message"),
+                                group.title(),
+                                REPEATED_SENDS,
+                                only == null ? FORGOTTEN_ORDERS : ""));
         long done = walk(true);
         terminal.result(
                 Row.of("redelivered", done),
                 "Redelivered %s to %s.".formatted(count(done, "message"), group.title()));
+    }
+
+    /* A mistake must not look like a finished repair. */
+    private CommandFailure nothingFound() {
+        return CommandFailure.of(
+                ErrorCode.NOT_FOUND.id(),
+                listed == 0
+                        ? "%s has settled no message from %s on; choose an earlier position"
+                                .formatted(group.title(), from)
+                        : "the file names none of the %s from %s on; give it one id or ordering key on each line"
+                                .formatted(count(listed, "message"), from));
     }
 
     /** Returns the number of the chosen messages. */
@@ -88,6 +111,7 @@ final class RangeRedelivery extends BaseCommand implements Runnable {
                 throw failure;
             }
             messages += chosen(page).size();
+            listed += page.rows("messages").size();
             StreamPosition next = StreamPosition.offset((long) page.number("next"));
             if (next.value() >= end || next.equals(position)) {
                 return messages;
@@ -104,12 +128,10 @@ final class RangeRedelivery extends BaseCommand implements Runnable {
         if (redelivers && choice == null) {
             return send(request);
         }
-        Row listed = send(request.with("dryRun", true));
-        return redelivers && !chosen(listed).isEmpty()
-                ? send(
-                        request.with("before", (long) listed.number("next"))
-                                .with("ids", chosen(listed)))
-                : listed;
+        Row plan = send(request.with("dryRun", true));
+        return redelivers && !chosen(plan).isEmpty()
+                ? send(request.with("before", (long) plan.number("next")).with("ids", chosen(plan)))
+                : plan;
     }
 
     private Row send(Row request) {
