@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
@@ -182,6 +183,19 @@ class ForgottenCommitsTest extends RestFixture {
 
         assertThat(send(200, REDELIVER).rows("groups").get(0).number("gone")).isEqualTo(1);
         assertThat(consume("billing")).extracting(Delivery::body).containsExactly(1, 3);
+    }
+
+    @Test
+    void aMessageIsFoundByAnIdThatIsAHash() {
+        start("a");
+        fillStream(1, 1);
+        Ulid hash = new Ulid(177_400_000_000_000L << 16, 1);
+        var unused =
+                nodes.client(at).queues().sendAsync("orders", QueueMessage.of(7).messageId(hash));
+        report(List.of(work(consume("billing").getFirst(), Optional.empty())));
+
+        assertThat(send(200, REDELIVER).rows("groups").getFirst().number("gone")).isZero();
+        assertThat(consume("billing")).extracting(Delivery::body).containsExactly(7);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.mpreg.engine.pubsub;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Ulid;
+import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
@@ -16,6 +17,9 @@ class TruncatedReplayTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Duration HOUR = Duration.ofHours(1);
     private static final int KEPT = 5;
+
+    /** An id from the hash of a key, whose time is in the year 7591. */
+    private static final Ulid HASH = new Ulid(177_400_000_000_000L << 16, 1);
 
     private ExchangeFixture fixture = keeping(KEPT, 1 << 20);
 
@@ -92,6 +96,34 @@ class TruncatedReplayTest {
         Ulid earlier = new Ulid((fixture.time.millis() - 1) << 16, 0);
         publish("q", 1);
         assertThat(truncated(SubscriptionSpec.of("q").since(earlier))).isTrue();
+    }
+
+    @Test
+    void sinceAnUnknownIdFromTheFutureReplaysAllThatIsKept() {
+        publish("q", 3);
+
+        var resumed =
+                new ExchangeFixture.Inbox()
+                        .on(fixture.client(), SubscriptionSpec.of("q").since(HASH));
+
+        assertThat(resumed.replayed()).isEqualTo(3);
+        assertThat(resumed.truncated()).isTrue();
+    }
+
+    @Test
+    void aMessageWithAChosenIdFollowsAnUnknownOneByItsTimestamp() {
+        TopicClient client = fixture.client();
+        client.publish(Publication.on("q").payload("before").messageId(HASH));
+        fixture.time.advance(MINUTE);
+        Ulid unknown = publish("other", 1).getFirst();
+        fixture.time.advance(MINUTE);
+        client.publish(Publication.on("q").payload("after").messageId(new Ulid(0, 17)));
+
+        ExchangeFixture.Inbox inbox = new ExchangeFixture.Inbox();
+        inbox.on(client, SubscriptionSpec.of("q").since(unknown));
+        fixture.settle();
+
+        assertThat(inbox.bodies()).containsExactly("after");
     }
 
     @Test

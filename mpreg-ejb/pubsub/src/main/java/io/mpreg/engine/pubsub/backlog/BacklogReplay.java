@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Used by one thread at a time.
  */
 public final class BacklogReplay {
+    /** The difference from a clock up to which an id counts as generated, and not as chosen. */
+    private static final long ID_TOLERANCE_MS = 60_000;
 
     private final Backlog backlog;
     private final SubscriptionSpec spec;
@@ -105,7 +107,7 @@ public final class BacklogReplay {
         long lostUntil = Math.max(lostHere, lostElsewhere);
         List<UnifiedMessage> asked =
                 spec.since().isPresent()
-                        ? after(spec.since().get(), all, lostUntil)
+                        ? after(spec.since().get(), all, lostUntil, now)
                         : recent(all, lostUntil, now);
         return asked.stream().filter(message -> message.deadline() > now).toList();
     }
@@ -115,16 +117,34 @@ public final class BacklogReplay {
         return truncated;
     }
 
-    private List<UnifiedMessage> after(Ulid since, List<UnifiedMessage> all, long lostUntil) {
+    private List<UnifiedMessage> after(
+            Ulid since, List<UnifiedMessage> all, long lostUntil, long now) {
         for (int i = all.size() - 1; i >= 0; i--) {
             if (all.get(i).id().equals(since)) {
                 truncated = lostUntil >= all.get(i).timestamp();
                 return all.subList(i + 1, all.size());
             }
         }
+        // A publisher has chosen such an id, so any message may have followed it.
+        if (isAhead(since, now)) {
+            truncated = true;
+            return all;
+        }
         // What followed a message from before the node's start has gone with its heap.
         truncated = lostUntil >= since.millis() || since.millis() < backlog.startedAt;
-        return all.stream().filter(message -> message.id().compareTo(since) > 0).toList();
+        return all.stream().filter(message -> follows(message, since, now)).toList();
+    }
+
+    /* An id orders the messages of one millisecond, but only if it has the time of its message. */
+    private static boolean follows(UnifiedMessage message, Ulid since, long now) {
+        Ulid id = message.id();
+        return isAhead(id, now) || id.millis() < message.timestamp() - ID_TOLERANCE_MS
+                ? message.timestamp() >= since.millis()
+                : id.compareTo(since) > 0;
+    }
+
+    private static boolean isAhead(Ulid id, long now) {
+        return id.millis() > now + ID_TOLERANCE_MS;
     }
 
     private List<UnifiedMessage> recent(List<UnifiedMessage> all, long lostUntil, long now) {

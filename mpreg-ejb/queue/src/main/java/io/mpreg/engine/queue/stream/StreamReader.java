@@ -74,7 +74,8 @@ final class StreamReader {
 
     /**
      * Returns the offsets of those messages that it finds. A message is appended after the time in
-     * its id, so it reads up to {@link #MAX_SEARCHED} messages from shortly before the earliest.
+     * its id, so it reads up to {@link #MAX_SEARCHED} messages from shortly before the earliest. A
+     * sender may have chosen an id with a later time, so it then reads as many from the start.
      */
     Map<Ulid, Long> search(Set<Ulid> ids) {
         Map<Ulid, Long> found = new HashMap<>();
@@ -82,8 +83,15 @@ final class StreamReader {
             return found;
         }
         long earliest = ids.stream().mapToLong(Ulid::millis).min().orElseThrow();
-        long next = log.offsetAt(earliest - CLOCK_SKEW_MS);
-        long end = Math.min(log.next(), next + MAX_SEARCHED);
+        long likely = log.offsetAt(earliest - CLOCK_SKEW_MS);
+        search(ids, likely, log.next(), found);
+        search(ids, log.first(), likely, found);
+        return found;
+    }
+
+    private void search(Set<Ulid> ids, long from, long to, Map<Ulid, Long> found) {
+        long next = from;
+        long end = Math.min(to, from + MAX_SEARCHED);
         List<LoadedMessage> messages = new ArrayList<>();
         while (next < end && found.size() < ids.size()) {
             messages.clear();
@@ -92,7 +100,6 @@ final class StreamReader {
                     .filter(one -> ids.contains(one.head().id()))
                     .forEach(one -> found.putIfAbsent(one.head().id(), one.offset()));
         }
-        return found;
     }
 
     /** Reads up to a number of messages, fewer if they are large, and returns the next offset. */
