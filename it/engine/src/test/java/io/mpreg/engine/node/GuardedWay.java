@@ -12,18 +12,24 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.schedule.ScheduleSpec;
+import io.mpreg.api.spi.ApplicationDeclarer;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.workflow.Decision;
+import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.engine.session.DetachedCaller;
 import io.mpreg.engine.session.spi.PollSpec;
+import io.mpreg.wire.rpc.FunctionSignature;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * The rows of {@link RightsTest}: the ways in which user bob gets or causes something below {@code
- * payroll} by what he has set up earlier.
+ * payroll} by what he has set up earlier, or by steering the work of others. The functions below
+ * {@code desk} are private, and rules open them to him.
  */
 enum GuardedWay {
     SUBSCRIPTION {
@@ -180,6 +186,162 @@ enum GuardedWay {
             hr.queues().create(QueueSpec.named("payroll.raise"));
             consume(hr, "payroll.raise", effect);
         }
+    },
+    SCHEDULE_RUN_BY_HAND {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            bob.schedules()
+                    .put(
+                            ScheduleSpec.of("yearly")
+                                    .every(Duration.ofDays(365))
+                                    .queue("payroll.yearly"));
+        }
+
+        @Override
+        void observe(MpregClient hr, Runnable effect) {
+            hr.queues().create(QueueSpec.named("payroll.yearly"));
+            consume(hr, "payroll.yearly", effect);
+        }
+
+        @Override
+        void act(MpregClient bob, MpregClient hr, Runnable effect) {
+            bob.schedules().find("yearly").ifPresent(found -> bob.schedules().run("yearly"));
+        }
+    },
+    COMPENSATION {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            submit(
+                    bob,
+                    RpcRequest.inOrder(
+                            Command.of("book", "mpreg.echo", 1).compensate("payroll.undo"),
+                            step("mpreg.fail", PUBLIC)));
+        }
+
+        @Override
+        void observe(MpregClient hr, Runnable effect) {
+            provide(hr, FunctionSpec.named("payroll.undo"), effect);
+        }
+    },
+    END_OF_WORKFLOW {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            submit(
+                    bob,
+                    RpcRequest.of(step("mpreg.echo", PUBLIC))
+                            .onEnd(EndTarget.queue("payroll.ended")));
+        }
+
+        @Override
+        void observe(MpregClient hr, Runnable effect) {
+            hr.queues().create(QueueSpec.named("payroll.ended"));
+            consume(hr, "payroll.ended", effect);
+        }
+    },
+    RESULT_OF_TRIGGER {
+        @Override
+        void attach(MpregClient bob, Runnable effect) {
+            bob.rpc()
+                    .register(
+                            FunctionSpec.named("relay").topics(PUBLIC).publishTo("payroll.relayed"),
+                            call -> 1);
+        }
+
+        @Override
+        void observe(MpregClient hr, Runnable effect) {
+            hr.topics()
+                    .subscribe(
+                            SubscriptionSpec.of("payroll.relayed"),
+                            Payload.class,
+                            one -> effect.run());
+        }
+    },
+    SKIPPED_SIGNAL {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            submitAfter(hr, Ref.signal("payroll.cleared"), "desk.cleared");
+        }
+
+        @Override
+        void observe(MpregClient hr, Runnable effect) {
+            provide(hr, FunctionSpec.named("desk.cleared"), effect);
+        }
+
+        @Override
+        void act(MpregClient bob, MpregClient hr, Runnable effect) {
+            bob.rpc().skip("desk.cleared", "wait");
+        }
+    },
+    SKIPPED_EVENT {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            submitAfter(
+                    hr, Ref.event("payroll.*.closed").within(Duration.ofDays(1)), "desk.closed");
+        }
+
+        @Override
+        void observe(MpregClient hr, Runnable effect) {
+            provide(hr, FunctionSpec.named("desk.closed"), effect);
+        }
+
+        @Override
+        void act(MpregClient bob, MpregClient hr, Runnable effect) {
+            bob.rpc().skip("desk.closed", "wait");
+        }
+    },
+    EDITED_PRIVATE_STEP {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            submitAfter(hr, Ref.signal("checked"), "desk.bonus");
+        }
+
+        @Override
+        void observe(MpregClient hr, Runnable effect) {
+            provide(hr, FunctionSpec.named("desk.bonus"), effect);
+        }
+
+        @Override
+        void act(MpregClient bob, MpregClient hr, Runnable effect) {
+            bob.rpc().decide("desk.bonus", Decision.arguments("call", 9999));
+            hr.rpc().signal("desk.bonus", "checked", 1);
+        }
+    },
+    VALUE_FOR_PRIVATE_STEP {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            submit(
+                    hr,
+                    RpcRequest.of(
+                                    Command.of("quote", "desk.absent"),
+                                    Command.of("pay", "desk.refund", Ref.to("quote")))
+                            .requestId("refund"));
+        }
+
+        @Override
+        void observe(MpregClient hr, Runnable effect) {
+            provide(hr, FunctionSpec.named("desk.refund"), effect);
+        }
+
+        @Override
+        void act(MpregClient bob, MpregClient hr, Runnable effect) {
+            bob.rpc().decide("refund", Decision.done("quote", 9999));
+        }
+    },
+    DECLARED_FUNCTION {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            FunctionSignature tax =
+                    new FunctionSignature(
+                            "desk.tax", "1", List.of(), false, Optional.empty(), List.of());
+            ((ApplicationDeclarer) hr.schedules())
+                    .declare("shop", List.of(), List.of(FunctionSignature.entry(List.of(tax))));
+            submit(hr, RpcRequest.of(Command.of("tax", "desk.tax")));
+        }
+
+        @Override
+        void act(MpregClient bob, MpregClient hr, Runnable effect) {
+            provide(bob, FunctionSpec.named("desk.tax"), effect);
+        }
     };
 
     static final String SECRET = "payroll.paid";
@@ -202,6 +364,9 @@ enum GuardedWay {
     /** Makes a request over HTTP, each time after he has attached. */
     void request(DetachedCaller bob, Runnable effect) {}
 
+    /** Does what has its effect only once: without the right, and again with it. Bob is remote. */
+    void act(MpregClient bob, MpregClient hr, Runnable effect) {}
+
     /** Lets another user look out for the effect. */
     void observe(MpregClient hr, Runnable effect) {}
 
@@ -213,7 +378,7 @@ enum GuardedWay {
     static void provide(MpregClient user, FunctionSpec function, Runnable effect) {
         user.rpc()
                 .register(
-                        function,
+                        function.exported(!function.name().startsWith("desk.")),
                         call -> {
                             effect.run();
                             return null;
@@ -222,6 +387,16 @@ enum GuardedWay {
 
     static Command step(String function, String topic) {
         return Command.of("step", function, Ref.event(topic).within(Duration.ofDays(1)));
+    }
+
+    /** Submits a workflow that has the name of the function which it calls after a wait. */
+    static void submitAfter(MpregClient user, Ref awaited, String function) {
+        submit(
+                user,
+                RpcRequest.inOrder(
+                                Command.of("wait", WorkflowFunctions.VALUE, awaited),
+                                Command.of("call", function, 10))
+                        .requestId(function));
     }
 
     static void submit(MpregClient user, RpcRequest request) {

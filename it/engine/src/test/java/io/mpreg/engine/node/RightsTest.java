@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
@@ -47,6 +49,9 @@ class RightsTest {
         RESTORE
     }
 
+    private static final Caller REMOTE_BOB =
+            new Caller("http 127.0.0.1:1", "bob", Set.of("mpreg-client"), Caller.Origin.REMOTE);
+
     private final RegistrySteps lab =
             new RegistrySteps(
                             1,
@@ -55,7 +60,9 @@ class RightsTest {
                             "mpreg.security.rule.inspect",
                             "allow transport on transaction.get to user:bob",
                             "mpreg.security.rule.approve",
-                            "allow signal on payroll.approved to user:bob")
+                            "allow signal on payroll.approved to user:bob",
+                            "mpreg.security.rule.desk",
+                            "allow cancel on desk.# to user:bob")
                     .form("a", "b", "c");
     private final Set<GuardedWay> effects = EnumSet.noneOf(GuardedWay.class);
 
@@ -81,7 +88,12 @@ class RightsTest {
     }
 
     private MpregClient hr() {
-        return client("c", "hr");
+        return lab.node("c")
+                .client(
+                        user("hr", "mpreg-client"),
+                        Codecs.inEdition(
+                                new ApplicationCodec.Unbound(Codecs.plain()), Edition.of("0.5")),
+                        Runnable::run);
     }
 
     private void attachAll() {
@@ -89,16 +101,7 @@ class RightsTest {
             way.offer(client("a", "hr"));
             try {
                 way.attach(client("a", "bob"), () -> effects.add(way));
-                way.request(
-                        lab.node("a")
-                                .sessions()
-                                .detached(
-                                        new Caller(
-                                                "http 127.0.0.1:1",
-                                                "bob",
-                                                Set.of("mpreg-client"),
-                                                Caller.Origin.REMOTE)),
-                        () -> effects.add(way));
+                way.request(lab.node("a").sessions().detached(REMOTE_BOB), () -> effects.add(way));
             } catch (MpregAccessException denied) {
                 // Only the effects count.
             }
@@ -107,6 +110,16 @@ class RightsTest {
     }
 
     private void provoke() {
+        for (GuardedWay way : GuardedWay.values()) {
+            try {
+                way.act(
+                        lab.node("a").client(REMOTE_BOB, Codecs.plain(), Runnable::run),
+                        hr(),
+                        () -> effects.add(way));
+            } catch (MpregAccessException denied) {
+                // Only the effects count.
+            }
+        }
         for (String topic : List.of(GuardedWay.SECRET, GuardedWay.PUBLIC)) {
             lab.await(
                     hr().topics()
@@ -131,6 +144,7 @@ class RightsTest {
     })
     void nothingIsReadOrCausedUntilTheRightReturns(
             Denial denial, Event event, @TempDir Path uploads) {
+        openDesk();
         for (GuardedWay way : GuardedWay.values()) {
             way.observe(hr(), () -> effects.add(way));
             way.store(client("a", "bob"), hr());
@@ -156,6 +170,7 @@ class RightsTest {
 
         if (denial == Denial.RULE) {
             access().remove(admin(), "pay");
+            openDesk();
         } else {
             access().unblock(admin(), "bob");
         }
@@ -167,6 +182,7 @@ class RightsTest {
     @ParameterizedTest
     @EnumSource(Denial.class)
     void nothingIsReadOrCausedThatWasDeniedBefore(Denial denial) {
+        openDesk();
         deny(denial);
         for (GuardedWay way : GuardedWay.values()) {
             way.observe(hr(), () -> effects.add(way));
@@ -187,14 +203,22 @@ class RightsTest {
         QueueClient bob = client("a", "bob").queues();
         bob.create(QueueSpec.named(queue));
         bob.bind(QueueBinding.of(queue, GuardedWay.SECRET));
+        openDesk();
         deny(Denial.RULE);
         assertThatThrownBy(() -> bob.unbind(queue, List.of()))
                 .isInstanceOf(MpregAccessException.class);
     }
 
+    private void openDesk() {
+        access().put(admin(), "call", "allow call on # to user:bob");
+        access().put(admin(), "provide", "allow administer on desk.tax to user:bob");
+    }
+
     private void deny(Denial denial) {
         if (denial == Denial.RULE) {
-            access().put(admin(), "pay", "deny all on payroll.# to user:bob");
+            access().remove(admin(), "call");
+            access().remove(admin(), "provide");
+            access().put(admin(), "pay", "deny all, signal on payroll.# to user:bob");
         } else {
             access().block(admin(), "bob", "left");
         }

@@ -56,6 +56,11 @@ public class RegistrySteps extends SimulatedNodes {
         return this;
     }
 
+    /** Sets a key for the nodes that start from now on. */
+    public void configure(String key, String value) {
+        keys.put(key, value);
+    }
+
     /** Returns a backup of a node's registry. */
     HeapDisk backUpRegistry(String id) {
         return registryDisk(id).afterCrash(disks().random);

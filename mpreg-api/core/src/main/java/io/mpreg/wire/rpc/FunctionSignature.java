@@ -56,6 +56,11 @@ public record FunctionSignature(
         return ENTRY + new String(FORM.toBytes(new All(all)), StandardCharsets.UTF_8);
     }
 
+    /** Returns the entry of an application's definitions that opens a function to other callers. */
+    public static String export(String function) {
+        return "export " + function;
+    }
+
     public static boolean isEntry(String definition) {
         return definition.startsWith(ENTRY);
     }

@@ -1,13 +1,17 @@
 package io.mpreg.engine.declaration;
 
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.FunctionOwner;
+import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.DefinitionKind;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.rpc.FunctionSignature;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -17,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,17 +38,19 @@ public final class Declarations {
      * The definitions that an application declared at its last start.
      *
      * @param removed the functions of its earlier starts that it now lacks, the latest first
+     * @param local whether the application is in a server; false if a node of 0.5.0 has stored it
      */
     private record Statement(
             String application,
             List<String> definitions,
             List<FunctionSignature> functions,
-            List<String> removed) {
+            List<String> removed,
+            boolean local) {
         Statement(String application, List<String> definitions) {
-            this(application, definitions, List.of(), List.of());
+            this(application, definitions, List.of(), List.of(), false);
         }
 
-        Statement with(List<FunctionSignature> present, Stream<Statement> earlier) {
+        Statement with(Caller by, List<FunctionSignature> present, Stream<Statement> earlier) {
             Set<String> names =
                     present.stream().map(FunctionSignature::function).collect(Collectors.toSet());
             return new Statement(
@@ -54,7 +61,8 @@ public final class Declarations {
                             .filter(name -> !names.contains(name))
                             .distinct()
                             .limit(MAX_REMOVED)
-                            .toList());
+                            .toList(),
+                    by.origin() == Caller.Origin.LOCAL);
         }
 
         Stream<String> everDeclared() {
@@ -65,13 +73,43 @@ public final class Declarations {
         boolean hasFunctions() {
             return !functions.isEmpty() || !removed.isEmpty();
         }
+
+        /**
+         * Returns the owners of each function. An anonymous client owns nothing, so that it can log
+         * in once its node is secured.
+         */
+        Map<String, List<FunctionOwner>> owners(String principal) {
+            List<FunctionOwner> all = new ArrayList<>();
+            if (local) {
+                all.add(FunctionOwner.of("", application));
+            }
+            if (!principal.isEmpty()) {
+                all.add(FunctionOwner.of(principal, application));
+            }
+            List<FunctionOwner> ofPrivate =
+                    all.stream().map(one -> one.keptFor(all.getFirst())).toList();
+            Set<String> entries = Set.copyOf(definitions);
+            Map<String, List<FunctionOwner>> byFunction = new HashMap<>();
+            for (FunctionSignature one : functions) {
+                byFunction.put(
+                        one.function(),
+                        entries.contains(FunctionSignature.export(one.function()))
+                                ? all
+                                : ofPrivate);
+            }
+            return byFunction;
+        }
     }
 
     private static final Logger LOG = System.getLogger(Declarations.class.getName());
 
     private static final DefinitionKind KIND = DefinitionKind.of("application");
     private static final Form<Statement> FORM =
-            Form.builder(Statement.class).omitPreset("functions").omitPreset("removed").build();
+            Form.builder(Statement.class)
+                    .omitPreset("functions")
+                    .omitPreset("removed")
+                    .omitPreset("local")
+                    .build();
 
     // The limits of the statements, which every node keeps on its heap.
     private static final int MAX_STATEMENT_BYTES = 256 << 10;
@@ -82,9 +120,14 @@ public final class Declarations {
     private final Registry registry;
     private final StartFiles startFiles;
     private final DeclaredReceivers receivers;
+    private final DeclaredTopics topics;
 
     /** The stored statements, by user and application. */
     private final Map<String, byte[]> statements = new ConcurrentHashMap<>();
+
+    /** The owners of the functions in each statement, in the order of the keys. */
+    private final Map<String, Map<String, List<FunctionOwner>>> owners =
+            new ConcurrentSkipListMap<>();
 
     private volatile Set<String> ofStartFile = Set.of();
     private volatile BooleanSupplier imported = () -> true;
@@ -93,6 +136,7 @@ public final class Declarations {
     /** Follows the registry, before the cluster starts. */
     public Declarations(Registry registry, Optional<Cluster> cluster, String node) {
         this.receivers = new DeclaredReceivers(registry, cluster, node);
+        this.topics = new DeclaredTopics(registry, receivers);
         this.registry = registry;
         this.startFiles = new StartFiles(registry, node);
         registry.watch(KIND, this::changed);
@@ -101,8 +145,18 @@ public final class Declarations {
     private void changed(String key) {
         registry.find(KIND, key)
                 .ifPresentOrElse(
-                        stored -> statements.put(key, stored.value()),
-                        () -> statements.remove(key));
+                        stored -> {
+                            statements.put(key, stored.value());
+                            Statement statement = FORM.fromBytes(stored.value());
+                            owners.put(
+                                    key,
+                                    statement.owners(
+                                            key.substring(statement.application.length() + 1)));
+                        },
+                        () -> {
+                            statements.remove(key);
+                            owners.remove(key);
+                        });
         listener.run();
     }
 
@@ -143,7 +197,7 @@ public final class Declarations {
                 definitions.stream()
                         .filter(FunctionSignature::isEntry)
                         .findFirst()
-                        .map(entry -> plain.with(FunctionSignature.ofEntry(entry), earlier))
+                        .map(entry -> plain.with(by, FunctionSignature.ofEntry(entry), earlier))
                         .orElse(plain));
         formers.forEach(former -> replace(by, new Statement(former, List.of())));
     }
@@ -170,6 +224,14 @@ public final class Declarations {
                         : FORM.toBytes(statement);
         if (Arrays.equals(value, statements.get(key))) {
             return;
+        }
+        // Both parts of a key may have blanks, so another user's statement can have the same one.
+        if (Optional.ofNullable(statements.get(key))
+                .filter(stored -> !FORM.fromBytes(stored).application.equals(application))
+                .isPresent()) {
+            throw MpregRequestException.field(
+                    "application",
+                    "another user's application is stored under the same name; choose another");
         }
         if (value != null && statement.hasFunctions() && !hasRoom(key, value.length)) {
             LOG.log(
@@ -207,6 +269,60 @@ public final class Declarations {
                     one -> all.computeIfAbsent(one.function(), any -> new ArrayList<>()).add(one));
         }
         return all;
+    }
+
+    /** Returns the applications that declare a function, whether or not they run. */
+    public List<FunctionOwner> declarers(String function) {
+        return Stream.concat(
+                        owners.values().stream()
+                                .flatMap(all -> all.getOrDefault(function, List.of()).stream()),
+                        receivers.applications(ReceiverKeys.ofName("function", function)).stream()
+                                .filter(application -> !ReceiverKeys.isAnonymous(application))
+                                .map(ReceiverKeys::ownerOf))
+                .toList();
+    }
+
+    /** Returns the statements about functions by their keys, for a backup. */
+    public Map<String, String> save() {
+        Map<String, String> saved = new TreeMap<>();
+        statements.forEach(
+                (key, stored) -> {
+                    Statement whole = FORM.fromBytes(stored);
+                    if (!whole.functions.isEmpty()) {
+                        List<String> exports =
+                                whole.functions.stream()
+                                        .map(one -> FunctionSignature.export(one.function()))
+                                        .filter(whole.definitions::contains)
+                                        .toList();
+                        Statement part =
+                                new Statement(
+                                        whole.application,
+                                        exports,
+                                        whole.functions,
+                                        List.of(),
+                                        whole.local);
+                        saved.put(key, new String(FORM.toBytes(part), StandardCharsets.UTF_8));
+                    }
+                });
+        return saved;
+    }
+
+    /**
+     * Restores a statement of {@link #save}, unless its application has made one since. It blocks.
+     */
+    public void restore(String key, String saved) {
+        byte[] value = saved.getBytes(StandardCharsets.UTF_8);
+        if (key.startsWith(FORM.fromBytes(value).application + " ") && hasRoom(key, value.length)) {
+            registry.await(
+                    registry.update(
+                            KIND,
+                            key,
+                            present -> Optional.of(present.map(Definition::value).orElse(value))));
+        }
+    }
+
+    public DeclaredTopics topics() {
+        return topics;
     }
 
     public DeclaredReceivers receivers() {

@@ -3,6 +3,7 @@ package io.mpreg.engine.declaration;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.wire.form.Form;
@@ -206,6 +207,25 @@ public final class DeclaredReceivers {
     /** Returns whether an application declares a receiver, whether or not it runs. */
     public boolean isDeclared(String receiver) {
         return !sites(receiver).isEmpty();
+    }
+
+    /** Returns the keys of the applications that declare a receiver, the earliest first. */
+    List<String> applications(String receiver) {
+        return sites(receiver).stream().map(Site::application).distinct().toList();
+    }
+
+    /** Returns whether a caller at this node runs an instance of an application. */
+    synchronized boolean runs(String application, Caller caller) {
+        return instances.entrySet().stream()
+                .anyMatch(
+                        one ->
+                                one.getValue().application.equals(application)
+                                        && one.getKey().caller().equals(caller));
+    }
+
+    /** Returns whether an instance of an application runs at any member. */
+    boolean runs(String application) {
+        return running().keySet().stream().anyMatch(site -> site.application.equals(application));
     }
 
     private List<Site> sites(String receiver) {

@@ -2,7 +2,9 @@ package io.mpreg.engine.declaration;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.FunctionOwner;
 import io.mpreg.engine.gate.Permissions;
 import java.util.Optional;
 
@@ -10,6 +12,9 @@ import java.util.Optional;
 public final class ReceiverKeys {
 
     private static final int MAX_LENGTH = 1_024;
+
+    /** The prefix of the key that stands for an owner, whatever its application. */
+    static final String OWNER = "OWNER ";
 
     private ReceiverKeys() {}
 
@@ -25,6 +30,22 @@ public final class ReceiverKeys {
     /** Returns whether the key of an application is that of one behind a connection. */
     static boolean isRemote(String application) {
         return application.startsWith(Caller.Origin.REMOTE + " ");
+    }
+
+    /** Returns whether the key of an application is that of a connection without a user. */
+    static boolean isAnonymous(String application) {
+        return application.startsWith(Caller.Origin.REMOTE + " 0 ") || application.equals(OWNER);
+    }
+
+    /** Returns the owner in the key of an application. */
+    static FunctionOwner ownerOf(String application) {
+        if (application.startsWith(OWNER)) {
+            return new FunctionOwner(application.substring(OWNER.length()), "", false);
+        }
+        String[] words = application.split(" ", 3);
+        int length = Integer.parseInt(words[1]);
+        return FunctionOwner.of(
+                words[2].substring(0, length), words[2].substring(length + 1).split(" ", 2)[0]);
     }
 
     /** Returns the queue in the key of a group; empty for another key. */
@@ -44,7 +65,7 @@ public final class ReceiverKeys {
                             .filter(any -> by.allowsAny(Action.SUBSCRIBE));
             case "function" ->
                     Optional.of(ofName("function", rest))
-                            .filter(any -> by.allows(Action.REGISTER, rest));
+                            .filter(any -> CallRights.mayDeclare(by, rest));
             case "group" -> {
                 String[] names = rest.split(" ", 2);
                 yield Optional.of(ofGroup(names[0], names.length == 2 ? names[1] : ""))

@@ -49,6 +49,8 @@ final class AccessPolicy {
     private volatile UnaryOperator<String> regionOwners = region -> "";
     volatile Function<String, List<String>> queuePatterns = queue -> List.of();
     volatile Function<String, Optional<String>> scheduleOwners = schedule -> Optional.empty();
+    volatile Function<String, List<FunctionOwner>> providers = function -> List.of();
+    volatile Function<String, List<FunctionOwner>> declarers = function -> List.of();
     volatile Supplier<Optional<String>> outage = Optional::empty;
 
     AccessPolicy(AccessSettings settings, Clock clock) {

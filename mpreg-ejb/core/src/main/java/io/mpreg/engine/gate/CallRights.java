@@ -1,14 +1,33 @@
 package io.mpreg.engine.gate;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.name.ArchiveName;
 import java.util.List;
+import java.util.Optional;
 
-/** The permissions that a whole request needs: those for the function of each of its commands. */
+/**
+ * The rights to call a function, to provide it, and to steer a workflow. Every way to cause a call
+ * or a signal asks here.
+ */
 public final class CallRights {
     private CallRights() {}
+
+    /**
+     * Checks that a caller may call a function: a role or rule allows it, and some provider serves
+     * that caller. A function that nobody provides passes, because each call asks {@link #mayCall}
+     * when it gets its provider.
+     */
+    public static void authorizeCall(Permissions caller, String function) {
+        caller.authorize(Action.CALL, function);
+        Optional<String> privateTo = privateTo(caller, function);
+        if (privateTo.isPresent()) {
+            throw denyPrivate(caller, function, privateTo.get());
+        }
+    }
 
     /**
      * Checks a request before any command runs.
@@ -16,24 +35,109 @@ public final class CallRights {
      * @param stored whether the request is durable
      */
     public static void authorizeCall(Permissions caller, RpcRequest request, boolean stored) {
-        if (caller.isUnrestricted()) {
+        List<Command> commands = request.commands();
+        // A single call needs no look ahead, because its provider is chosen at once.
+        boolean looksAhead = caller.settings().secured() && (stored || commands.size() > 1);
+        if (caller.isUnrestricted() && !looksAhead) {
             return;
         }
-        List<Command> commands = request.commands();
         for (int i = 0; i < commands.size(); i++) {
             String function = commands.get(i).function();
             if (!mayUseBuiltIn(caller, function)) {
-                caller.authorize(Action.CALL, function);
+                authorizeCommand(caller, function, looksAhead);
             }
             commands.get(i)
                     .compensation()
-                    .ifPresent(undo -> caller.authorize(Action.CALL, undo.function()));
+                    .ifPresent(undo -> authorizeCommand(caller, undo.function(), looksAhead));
             if (stored && caller.isPage()) {
                 throw caller.deny(Action.CALL, function, "a public page makes no durable calls");
             }
         }
-        // The session has charged the request itself.
-        caller.limits().charge(commands.size() - 1);
+        if (!caller.isUnrestricted()) {
+            // The session has charged the request itself.
+            caller.limits().charge(commands.size() - 1);
+        }
+    }
+
+    private static void authorizeCommand(Permissions caller, String function, boolean looksAhead) {
+        if (looksAhead) {
+            authorizeCall(caller, function);
+        } else {
+            caller.authorize(Action.CALL, function);
+        }
+    }
+
+    /**
+     * Checks that a caller may cause a call that a workflow makes as its starter. The call itself
+     * will not ask about that caller. So every provider that may get it must serve the caller, and
+     * the declarations answer for an application that is away.
+     */
+    public static void authorizeCall(Permissions caller, Permissions starter, String function) {
+        authorizeCall(caller, function);
+        List<FunctionOwner> owners = providersHere(caller, function);
+        if (owners.isEmpty()) {
+            owners = caller.declarersOf(function);
+        }
+        List<String> all =
+                owners.stream()
+                        .map(FunctionOwner::privateTo)
+                        .filter(one -> !one.isEmpty())
+                        .toList();
+        List<String> serving = all.stream().filter(one -> mayCall(starter, function, one)).toList();
+        for (String privateTo : serving.isEmpty() ? all : serving) {
+            if (!mayCall(caller, function, privateTo)) {
+                throw denyPrivate(caller, function, privateTo);
+            }
+        }
+    }
+
+    /** Returns an application that provides a function, if no provider of it serves a caller. */
+    public static Optional<String> privateTo(Permissions caller, String function) {
+        List<String> owners =
+                caller.providersOf(function).stream().map(FunctionOwner::privateTo).toList();
+        return owners.stream().anyMatch(owner -> mayCall(caller, function, owner))
+                ? Optional.empty()
+                : owners.stream().sorted().findFirst();
+    }
+
+    private static List<FunctionOwner> providersHere(Permissions caller, String function) {
+        return caller.providersOf(function).stream().filter(one -> !one.foreign()).toList();
+    }
+
+    /**
+     * Checks that the name of a function is open to a caller. It belongs to its providers, and
+     * while it has none to the applications that declare it.
+     */
+    public static void authorizeProvider(Permissions caller, String function) {
+        if (!mayProvide(caller, function)) {
+            throw caller.deny(
+                    Action.REGISTER,
+                    function,
+                    (providersHere(caller, function).isEmpty()
+                                    ? "the application of somebody else declares it, and is away"
+                                    : "somebody else provides it")
+                            + "; choose another name, or get a rule that allows administer on it");
+        }
+    }
+
+    private static boolean mayProvide(Permissions caller, String function) {
+        if (caller.mayShareFunction(function)) {
+            return true;
+        }
+        List<FunctionOwner> providers = providersHere(caller, function);
+        return providers.isEmpty()
+                ? caller.declarersOf(function).isEmpty() || declares(caller, function)
+                : providers.stream().anyMatch(one -> caller.owns(one.name()));
+    }
+
+    private static boolean declares(Permissions caller, String function) {
+        return caller.declarersOf(function).stream().anyMatch(one -> one.includes(caller.caller()));
+    }
+
+    /** Returns whether a caller may declare a function, and so become one of its owners. */
+    public static boolean mayDeclare(Permissions caller, String function) {
+        return caller.allows(Action.REGISTER, function)
+                && (mayProvide(caller, function) || declares(caller, function));
     }
 
     private static boolean mayUseBuiltIn(Permissions caller, String function) {
@@ -83,12 +187,16 @@ public final class CallRights {
                         && application.equals(ArchiveName.withoutVersion(caller.application())));
     }
 
-    /** Returns the reason for which {@link #mayCall} has failed. */
-    public static String whyPrivate(String privateTo) {
-        return "it is private to "
-                + (privateTo.startsWith(Caller.APPLICATION) ? "application '" : "user '")
-                + privateTo.substring(privateTo.indexOf(' ') + 1)
-                + "'; its provider can export it (@MpregExport), or a rule can allow the call";
+    /** Records and returns the denial after {@link #mayCall} has failed. */
+    public static MpregException denyPrivate(
+            Permissions caller, String function, String privateTo) {
+        return caller.deny(
+                Action.CALL,
+                function,
+                "it is private to "
+                        + (privateTo.startsWith(Caller.APPLICATION) ? "application '" : "user '")
+                        + privateTo.substring(privateTo.indexOf(' ') + 1)
+                        + "'; its provider can export it (@MpregExport), or a rule can allow the call");
     }
 
     /** Checks a signal to a workflow. Whoever may cancel it needs no rule. */
@@ -103,15 +211,30 @@ public final class CallRights {
                 "this needs a rule that allows it, or the right to cancel the workflow");
     }
 
-    /**
-     * Returns whether a rule allows a signal, and throws if one denies it by this action's name.
-     */
+    /** Returns whether a rule allows a signal, after {@link #authorizeSignalName}. */
     public static boolean isGranted(Permissions caller, String signal) {
-        Grant grant = caller.grant(Action.SIGNAL);
-        if (grant.deniesExpressly(Action.SIGNAL, signal)) {
+        authorizeSignalName(caller, signal);
+        return caller.grant(Action.SIGNAL).lists(signal);
+    }
+
+    /** Checks that no rule denies a signal by this action's name, whatever its workflow. */
+    public static void authorizeSignalName(Permissions caller, String signal) {
+        if (caller.grant(Action.SIGNAL).deniesExpressly(Action.SIGNAL, signal)) {
             caller.authorize(Action.SIGNAL, signal);
         }
-        return grant.lists(signal);
+    }
+
+    /**
+     * Checks that a caller may go on without an awaited event. As for a signal, whoever may cancel
+     * the workflow needs no rule, but a rule that denies publishing the event counts.
+     */
+    public static void authorizeEvent(Permissions caller, TopicPattern awaited) {
+        // Only the node publishes its own events.
+        if (awaited.examples().stream()
+                .allMatch(
+                        one -> !one.isControl() && caller.isDenied(Action.PUBLISH, one.value()))) {
+            caller.authorize(Action.PUBLISH, awaited.value());
+        }
     }
 
     /* The conditions of authorizeCancel, without recording a denial. */

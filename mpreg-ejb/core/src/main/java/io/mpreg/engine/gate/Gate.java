@@ -145,6 +145,16 @@ public final class Gate {
         policy.scheduleOwners = lookup;
     }
 
+    /** Sets the lookup of a function's providers, which must not block. */
+    public void findProvidersBy(Function<String, List<FunctionOwner>> lookup) {
+        policy.providers = lookup;
+    }
+
+    /** Sets the lookup of the applications that declare a function, which must not block. */
+    public void findDeclarersBy(Function<String, List<FunctionOwner>> lookup) {
+        policy.declarers = lookup;
+    }
+
     public Denials denials() {
         return policy.denials();
     }

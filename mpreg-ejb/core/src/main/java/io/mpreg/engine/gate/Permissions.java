@@ -294,6 +294,15 @@ public final class Permissions {
                         || grant(Action.ADMINISTER).source() == Grant.Source.RULES);
     }
 
+    List<FunctionOwner> providersOf(String function) {
+        return policy.providers.apply(function);
+    }
+
+    /* On an open node anybody can be anybody, so a declaration proves nothing. */
+    List<FunctionOwner> declarersOf(String function) {
+        return settings().secured() ? policy.declarers.apply(function) : List.of();
+    }
+
     /** Checks an action on a topic or name. */
     public void authorize(Action action, String name) {
         if (!allows(action, name)) {

@@ -109,7 +109,7 @@ final class Systems implements AutoCloseable {
                         gate(),
                         cluster());
         declarations = new Declarations(node.registry(), cluster(), info().node());
-        rpc().checkDeployments(declarations);
+        rpc().follow(declarations);
         Orphans orphans = queues().findOrphans(declarations.receivers(), node.registry());
         federation = routing.federation().map(this::federate);
         transactions =

@@ -11,6 +11,7 @@ import io.mpreg.api.schedule.ScheduleSpec;
 import io.mpreg.api.spi.ApplicationDeclarer;
 import io.mpreg.engine.declaration.Declarations;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.Registry;
@@ -194,8 +195,8 @@ public final class NodeSchedules implements ScheduleClient, ApplicationDeclarer 
                         FunctionSignature.ofEntry(definition).stream()
                                 .filter(
                                         one ->
-                                                context.permissions()
-                                                        .allows(Action.REGISTER, one.function()))
+                                                CallRights.mayDeclare(
+                                                        context.permissions(), one.function()))
                                 .toList())
                 : definition;
     }

@@ -6,6 +6,7 @@ import io.mpreg.api.Registration;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
@@ -138,6 +139,7 @@ final class ClientFunctions {
                             "function");
         }
         authorize(owner.permissions(), spec);
+        CallRights.authorizeProvider(owner.permissions(), spec.name());
         spec.publishTo()
                 .ifPresent(topic -> owner.gate().admitPublish(owner.caller(), TopicName.of(topic)));
         return descriptor;

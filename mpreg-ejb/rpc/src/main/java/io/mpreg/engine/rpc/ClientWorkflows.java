@@ -149,7 +149,7 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
         }
         Signal.checkName("signal", name);
         // A denial by name need not wait for the workflow.
-        var unused = CallRights.isGranted(caller.permissions(), name);
+        CallRights.authorizeSignalName(caller.permissions(), name);
         signalId.ifPresent(SignalIds::checked);
         Payload payload = new Literal(value).encode(caller.codec());
         caller.gate().admitPayload(payload);

@@ -164,7 +164,7 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
 
     @Override
     public boolean isPrivateToOthers(String function) {
-        return requests.selector().privateTo(function, context.permissions()).isPresent();
+        return CallRights.privateTo(context.permissions(), function).isPresent();
     }
 
     private <T> CompletionStage<T> start(RpcRequest request, Function<RpcResult, T> answer) {
@@ -469,10 +469,6 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
     private RpcRequest checked(RpcRequest request, boolean stored) {
         context.permissions().admitWork();
         CallRights.authorizeCall(context.permissions(), request, stored);
-        // A single call needs no look ahead, because the choice of its provider has this check.
-        if (stored || request.commands().size() > 1) {
-            requests.selector().authorize(request, context.permissions());
-        }
         if (TriggeredCalls.includes(request)) {
             throw MpregRequestException.field(
                     "requestId", "its form is reserved for the calls that publications cause");

@@ -132,6 +132,7 @@ public final class RpcEngine implements AutoCloseable {
             RpcNeighbours neighbours) {
         Random random = new Random(ulids.next().low());
         providers = new Providers(router);
+        gate.findProvidersBy(providers::owners);
         flows =
                 new UnstartedFlows(
                         (delay, report) -> platform.timers().schedule(delay, report)::cancel);
@@ -326,8 +327,12 @@ public final class RpcEngine implements AutoCloseable {
         return cluster == null ? List.of() : cluster.stoppedWithWork();
     }
 
-    /** Compares the open workflows with the functions that applications declare, from now on. */
-    public void checkDeployments(Declarations declarations) {
+    /**
+     * Follows the functions that applications declare: their owners, their topics, and their fit
+     * with open workflows.
+     */
+    public void follow(Declarations declarations) {
+        own.gate().findDeclarersBy(declarations::declarers);
         fit.follow(
                 declarations,
                 new Scheduler(host.platform().workers(), host.platform(), requests::isClosed));
@@ -376,7 +381,6 @@ public final class RpcEngine implements AutoCloseable {
     /** Fails as the submission of a durable request would fail now, and stores nothing. */
     public void checkSubmission(ClientContext context, RpcRequest request) {
         CallRights.authorizeCall(context.permissions(), request, true);
-        requests.selector().authorize(request, context.permissions());
         durable().check(request, context);
     }
 

@@ -13,6 +13,7 @@ import io.mpreg.wire.form.Form;
 import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -21,11 +22,14 @@ import java.util.function.Consumer;
  *
  * @param restrictions the blocks and limits of users
  * @param schedules the schedules with their authors and pauses, in Base64
+ * @param applications the statements that make applications the owners of their functions
  */
-record SavedRights(List<AccessEntry> restrictions, List<String> schedules) {
+record SavedRights(
+        List<AccessEntry> restrictions, List<String> schedules, Map<String, String> applications) {
 
-    static final SavedRights NONE = new SavedRights(List.of(), List.of());
-    static final Form<SavedRights> FORM = Form.of(SavedRights.class);
+    static final SavedRights NONE = new SavedRights(List.of(), List.of(), Map.of());
+    static final Form<SavedRights> FORM =
+            Form.builder(SavedRights.class).omitPreset("applications").build();
 
     /** Reads what a caller may see, and reports the rest. */
     static SavedRights read(Inquiry in, Consumer<String> leftOut) {
@@ -39,7 +43,10 @@ record SavedRights(List<AccessEntry> restrictions, List<String> schedules) {
                 restrictions,
                 in.client().schedules().save().stream()
                         .map(Base64.getEncoder()::encodeToString)
-                        .toList());
+                        .toList(),
+                in.permissions().settings().secured() && in.permissions().overseesAllCalls()
+                        ? in.node().declarations().save()
+                        : Map.of());
     }
 
     /** Returns the notes for the plan of a restore, or refuses its caller. */
@@ -66,7 +73,9 @@ record SavedRights(List<AccessEntry> restrictions, List<String> schedules) {
         return entry.name().equalsIgnoreCase(in.caller().principal());
     }
 
+    /** Restores the blocks, the limits and the owners of functions. */
     void restrictUsers(Inquiry in) {
+        applications.forEach(in.node().declarations()::restore);
         AccessRules access = in.node().access();
         for (AccessEntry entry : restrictions.stream().filter(one -> !isOwn(in, one)).toList()) {
             if (entry.kind() == AccessEntry.Kind.BLOCK) {

@@ -4,7 +4,6 @@ import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.api.rpc.FunctionSpec;
-import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -122,8 +121,7 @@ public final class FederatedRpc implements ForeignCalls {
 
     @Override
     public Runnable serve(ClientContext caller, String function, Payload call, Outcome outcome) {
-        caller.permissions().authorize(Action.CALL, function);
-        selector.authorize(function, caller.permissions());
+        CallRights.authorizeCall(caller.permissions(), function);
         AttemptCodec.Invoke frame =
                 AttemptCodec.Invoke.read(
                         BinaryReader.record(call.bytes(), 0, call.size()),

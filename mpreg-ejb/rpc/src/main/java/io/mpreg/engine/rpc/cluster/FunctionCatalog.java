@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.provider.FunctionDescriptor;
 import io.mpreg.engine.rpc.provider.Provider;
@@ -68,13 +69,7 @@ public final class FunctionCatalog {
     public synchronized void add(Provider provider, Permissions by, Runnable standingChanged) {
         FunctionDescriptor descriptor = provider.descriptor();
         Optional<Listed> holder = serving(byName, descriptor.name()).findFirst();
-        boolean mayShare = by.mayShareFunction(descriptor.name());
-        if (holder.isPresent()
-                && !mayShare
-                && serving(byName, descriptor.name())
-                        .noneMatch(other -> by.owns(other.entry.owner()))) {
-            throw Providers.notOwner(descriptor.name(), by);
-        }
+        CallRights.authorizeProvider(by, descriptor.name());
         holder.ifPresent(
                 other ->
                         Providers.checkPair(
@@ -96,7 +91,7 @@ public final class FunctionCatalog {
                                             "name"));
         }
         providers.list(provider);
-        announce(provider, mayShare, standingChanged);
+        announce(provider, by.mayShareFunction(descriptor.name()), standingChanged);
     }
 
     /** Unregisters a provider of this node. */

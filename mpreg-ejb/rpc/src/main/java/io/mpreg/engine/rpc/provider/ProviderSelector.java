@@ -3,12 +3,7 @@ package io.mpreg.engine.rpc.provider;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Priority;
-import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcPlan;
-import io.mpreg.api.rpc.RpcRequest;
-import io.mpreg.engine.gate.Action;
-import io.mpreg.engine.gate.CallRights;
-import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Router;
@@ -77,37 +72,6 @@ public final class ProviderSelector {
             }
         }
         return false;
-    }
-
-    /**
-     * Refuses a caller from whom every provider of a function is private. A function that nobody
-     * provides passes.
-     */
-    public void authorize(String function, Permissions caller) {
-        Optional<String> privateTo = privateTo(function, caller);
-        if (privateTo.isPresent()) {
-            throw caller.deny(Action.CALL, function, CallRights.whyPrivate(privateTo.get()));
-        }
-    }
-
-    /** Returns an application that provides a function, if no provider of it serves a caller. */
-    public Optional<String> privateTo(String function, Permissions caller) {
-        List<String> owners = providersOf(function).stream().map(Provider::privateTo).toList();
-        return owners.stream().anyMatch(owner -> CallRights.mayCall(caller, function, owner))
-                ? Optional.empty()
-                : owners.stream().findFirst();
-    }
-
-    /**
-     * Refuses a request that calls a function which is private to others, before any of it runs.
-     */
-    public void authorize(RpcRequest request, Permissions caller) {
-        if (caller.settings().secured()) {
-            for (Command command : request.commands()) {
-                authorize(command.function(), caller);
-                command.compensation().ifPresent(undo -> authorize(undo.function(), caller));
-            }
-        }
     }
 
     /** Returns the best untried provider, if any. */

@@ -5,8 +5,9 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionInfo;
 import io.mpreg.concurrent.Gatherer;
-import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.FunctionOwner;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.spi.ProviderOptions;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -39,8 +41,7 @@ public final class Providers {
     private final Map<String, Pairing> idsByName = new HashMap<>();
     private final Map<String, Pairing> namesById = new HashMap<>();
 
-    /** The number of providers by function and owner. */
-    private final Map<String, Map<String, Integer>> owners = new HashMap<>();
+    private final Map<String, Set<Provider>> byFunction = new ConcurrentHashMap<>();
 
     public Providers(Router router) {
         this.router = router;
@@ -71,7 +72,7 @@ public final class Providers {
     public void add(Provider provider, Permissions by) {
         FunctionDescriptor descriptor = provider.descriptor();
         synchronized (this) {
-            checkOwner(descriptor.name(), by);
+            CallRights.authorizeProvider(by, descriptor.name());
 
             checkPair(idsByName, descriptor.name(), descriptor.functionId(), "name", "id");
             checkPair(namesById, descriptor.functionId(), descriptor.name(), "id", "name");
@@ -80,38 +81,40 @@ public final class Providers {
                     .count++;
             namesById.computeIfAbsent(descriptor.functionId(), id -> new Pairing(descriptor.name()))
                     .count++;
-            byId.put(provider.id(), provider);
-            owners.computeIfAbsent(descriptor.name(), name -> new HashMap<>())
-                    .merge(provider.ownerName(), 1, Integer::sum);
+            index(provider);
         }
         router.add(descriptor.pattern(), provider);
     }
 
-    private void checkOwner(String function, Permissions by) {
-        Map<String, Integer> present = owners.getOrDefault(function, Map.of());
-        if (!present.isEmpty()
-                && present.keySet().stream().noneMatch(by::owns)
-                && !by.mayShareFunction(function)) {
-            throw notOwner(function, by);
-        }
-    }
-
-    /** Records and returns the denial of a function that another owner provides. */
-    public static MpregException notOwner(String function, Permissions by) {
-        return by.deny(
-                Action.REGISTER,
-                function,
-                "somebody else provides it; choose another name, or get a rule that allows administer on it");
-    }
-
-    private void disown(Provider provider) {
-        owners.computeIfPresent(
+    private void index(Provider provider) {
+        byId.put(provider.id(), provider);
+        byFunction.compute(
                 provider.descriptor().name(),
-                (name, counts) -> {
-                    counts.computeIfPresent(
-                            provider.ownerName(), (owner, count) -> count == 1 ? null : count - 1);
-                    return counts.isEmpty() ? null : counts;
+                (name, present) -> {
+                    Set<Provider> all = present == null ? ConcurrentHashMap.newKeySet() : present;
+                    all.add(provider);
+                    return all;
                 });
+    }
+
+    private boolean unindex(Provider provider) {
+        byFunction.computeIfPresent(
+                provider.descriptor().name(),
+                (name, all) -> all.remove(provider) && all.isEmpty() ? null : all);
+        return byId.remove(provider.id(), provider);
+    }
+
+    /** Returns the owners of the providers that take the calls of a function. */
+    public List<FunctionOwner> owners(String function) {
+        return byFunction.getOrDefault(function, Set.of()).stream()
+                .filter(provider -> suspension(provider).isEmpty())
+                .map(
+                        one ->
+                                new FunctionOwner(
+                                        one.ownerName(),
+                                        one.privateTo(),
+                                        !one.reach().cluster().isEmpty()))
+                .toList();
     }
 
     private static void checkPair(
@@ -148,11 +151,10 @@ public final class Providers {
         FunctionDescriptor descriptor = provider.descriptor();
         router.remove(descriptor.pattern(), provider);
         synchronized (this) {
-            if (!byId.remove(provider.id(), provider)) {
+            if (!unindex(provider)) {
                 return false;
             }
 
-            disown(provider);
             unpair(idsByName, descriptor.name());
             unpair(namesById, descriptor.functionId());
             return true;
@@ -168,14 +170,14 @@ public final class Providers {
 
     /** Registers a provider that the catalog of a cluster has admitted. */
     public void list(Provider provider) {
-        byId.put(provider.id(), provider);
+        index(provider);
         router.add(provider.descriptor().pattern(), provider);
     }
 
     /** Reverts {@link #list}. */
     public void unlist(Provider provider) {
         router.remove(provider.descriptor().pattern(), provider);
-        byId.remove(provider.id(), provider);
+        unindex(provider);
         suspensions.remove(provider);
     }
 

@@ -215,12 +215,10 @@ final class CommandRun implements Attempt.Listener {
                     services.selector().noProviderMessage(plan.requirements(), priority));
         }
         MpregException denial =
-                owner.caller
-                        .permissions()
-                        .deny(
-                                Action.CALL,
-                                plan.requirements().function(),
-                                CallRights.whyPrivate(closed.get().privateTo()));
+                CallRights.denyPrivate(
+                        owner.caller.permissions(),
+                        plan.requirements().function(),
+                        closed.get().privateTo());
         return new CommandEnd.Failed(ErrorCode.FORBIDDEN, String.valueOf(denial.getMessage()));
     }
 

@@ -8,14 +8,16 @@ import io.mpreg.api.rpc.EventDependency.Operator;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.CallRights;
-import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.fit.DeployedFunctions;
 import io.mpreg.engine.rpc.graph.CommandPlan;
+import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.graph.LazyJson;
+import io.mpreg.engine.rpc.graph.Template;
 import io.mpreg.engine.rpc.graph.ValuePath;
 import io.mpreg.engine.rpc.history.ArgumentEdits;
 import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.Waits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -24,20 +26,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The checks of the values that an operator puts into a workflow. Not thread-safe.
+ * The checks of an operator's decisions, and of the values that they put into a workflow. Not
+ * thread-safe.
  *
  * @param maxBytes the room for a value in a record
  */
 record DecisionChecks(
         History history,
-        Caller starter,
+        LoadedCall workflow,
         Permissions by,
         DeployedFunctions functions,
         long maxBytes) {
 
     /**
-     * Refuses an operator who may not make all the calls that a value can reach. They are made with
-     * the rights of the workflow's starter, which the operator must not borrow.
+     * Refuses an operator to whom the rules deny a call that an edit or a verdict lets go on. A
+     * private function passes, as long as it gets only its starter's arguments.
      */
     void authorize(CommandPlan call) {
         for (CommandPlan reached : reachedFrom(call)) {
@@ -48,6 +51,63 @@ record DecisionChecks(
                 by.authorize(Action.CALL, function);
             }
         }
+    }
+
+    /**
+     * Refuses an operator who could not make a call alone, nor those that use its result. They are
+     * made with the rights of the workflow's starter, which the operator must not borrow.
+     */
+    private void authorizeArguments(CommandPlan call) {
+        Permissions starter = workflow.caller().permissions();
+        CallRights.authorizeArguments(by, starter.caller(), call.command().function());
+        for (CommandPlan fed : fedBy(call)) {
+            if (!fed.isBuiltIn()) {
+                CallRights.authorizeCall(by, starter, fed.command().function());
+            }
+            signalOf(fed).ifPresent(name -> CallRights.authorizeSignalName(by, name));
+        }
+    }
+
+    /** Returns a call, and the calls that use its result or a result of theirs. */
+    private List<CommandPlan> fedBy(CommandPlan call) {
+        List<CommandPlan> fed = new ArrayList<>(List.of(call));
+        BitSet seen = new BitSet();
+        List<CommandPlan> reached = reachedFrom(call);
+        for (int i = 0; i < fed.size(); i++) {
+            for (CommandPlan user : reached) {
+                if (!seen.get(user.index())
+                        && !pathsInto(fed.get(i), history.edited(user)).isEmpty()) {
+                    seen.set(user.index());
+                    fed.add(user);
+                }
+            }
+        }
+        return fed;
+    }
+
+    /** Refuses an operator who may not send a signal or an event that a call still waits for. */
+    void authorizeSkip(CommandPlan call, Waits waits) {
+        for (int index : call.events()) {
+            EventPlan event = history.graph.events().get(index);
+            if (!waits.isOpen(index)) {
+                continue;
+            }
+            if (event.isSignal()) {
+                CallRights.authorizeSignal(
+                        by, event.spec().pattern(), workflow.stored().caller(), workflow.request());
+            } else {
+                CallRights.authorizeEvent(by, event.pattern());
+            }
+        }
+    }
+
+    /** Returns the name of the signal that a step sends, if it is a constant. */
+    private static Optional<String> signalOf(CommandPlan step) {
+        return step.command().function().equals(WorkflowFunctions.SIGNAL)
+                        && step.args().size() > 1
+                        && step.args().get(1) instanceof Template.Constant name
+                ? BuiltInSteps.name(name.payload())
+                : Optional.empty();
     }
 
     /** Returns a call, the steps after it, and the compensations of all these. */
@@ -73,7 +133,7 @@ record DecisionChecks(
 
     /** Refuses arguments that the operator may not choose, or that the function cannot take. */
     void checkArguments(CommandPlan call, ArgumentEdits edits) {
-        CallRights.authorizeArguments(by, starter, call.command().function());
+        authorizeArguments(call);
         checkSize(edits.encode());
         functions
                 .misfit(edits.applyTo(call), history)
@@ -100,7 +160,7 @@ record DecisionChecks(
             if (history.outcome(history.graph.commandOf(user).index()) == null) {
                 List<ValuePath> paths = pathsInto(call, history.edited(user));
                 if (!paths.isEmpty()) {
-                    CallRights.authorizeArguments(by, starter, user.command().function());
+                    authorizeArguments(user);
                 }
                 paths.forEach(path -> checkField(json, path, user));
                 if (!paths.isEmpty()

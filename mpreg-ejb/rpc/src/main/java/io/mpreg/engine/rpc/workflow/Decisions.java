@@ -216,6 +216,7 @@ record Decisions(
         if (!waits.isReached(plan)) {
             throw conflict(skip, "it follows steps that have not ended");
         }
+        checks.authorizeSkip(plan, waits);
         return settle(plan, skip);
     }
 

@@ -3,7 +3,7 @@ package io.mpreg.engine.rpc.workflow;
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.RpcRequest;
-import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.graph.CommandPlan;
@@ -43,14 +43,13 @@ record LoadedCall(StoredCall stored, Graph graph, ClientContext caller) {
     }
 
     /** Returns the reason why the submitter may not make a call now; empty if it may. */
-    Optional<MpregException> denial(CommandPlan plan, ProviderSelector selector) {
+    Optional<MpregException> denial(CommandPlan plan) {
         Permissions rights = caller.permissions();
         try {
             if ((rights.settings().secured() || !rights.isUnrestricted())
                     && !plan.isBuiltIn()
                     && !TriggeredCalls.includes(request())) {
-                rights.authorize(Action.CALL, plan.command().function());
-                selector.authorize(plan.command().function(), rights);
+                CallRights.authorizeCall(rights, plan.command().function());
             }
             return Optional.empty();
         } catch (MpregAccessException denied) {

@@ -333,7 +333,7 @@ final class Workflow implements WorkflowView.Present {
 
     /** Pauses a call that its author may not make now. */
     private boolean isAllowed(CommandPlan plan, long now) {
-        Optional<MpregException> denial = call.denial(plan, store.services.requests().selector());
+        Optional<MpregException> denial = call.denial(plan);
         if (denial.isPresent()) {
             pause(
                     verdicts.denied(
@@ -515,7 +515,7 @@ final class Workflow implements WorkflowView.Present {
                 calls::voidRow,
                 new DecisionChecks(
                         history,
-                        call.stored().caller(),
+                        call,
                         by,
                         store.services.fit().functions(),
                         store.records.maxBytes() - Verdicts.FACT_BYTES),
