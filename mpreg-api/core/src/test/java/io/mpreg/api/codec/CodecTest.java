@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -221,5 +222,32 @@ class CodecTest {
                 return raw.getName() + Arrays.toString(arguments);
             }
         };
+    }
+
+    /** A payload whose constructor has a side effect. */
+    public static class Ticket {
+        static final AtomicInteger DRAWN = new AtomicInteger();
+        public int number = DRAWN.incrementAndGet();
+        public String state = "new";
+        public Seat seat = new Seat();
+    }
+
+    public static final class Seat {
+        public String row = "A";
+    }
+
+    @ParameterizedTest
+    @MethodSource("codecs")
+    void aSenderCreatesNoInstanceUntilAPropertyIsCleared(ValueCodec codec) {
+        Ticket.DRAWN.set(0);
+        for (int number = 1; number <= 3; number++) {
+            assertThat(codec.encode(new Ticket()).text()).contains("\"number\":" + number);
+        }
+
+        Ticket cleared = new Ticket();
+        cleared.seat.row = null;
+        assertThat(codec.encode(cleared).text()).contains("\"row\":null");
+        cleared.state = null;
+        assertThat(codec.encode(cleared).text()).contains("\"state\":null");
     }
 }

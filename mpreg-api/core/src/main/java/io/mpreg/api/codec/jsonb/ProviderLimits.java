@@ -56,14 +56,14 @@ final class ProviderLimits {
     /**
      * The verdict on a class, and the properties whose values may change it.
      *
-     * @param initialized those whose null the provider would leave out, although it is needed
+     * @param clearable those whose null the provider would leave out, although it may be needed
      */
     private record Verdict(
             ClassModel model,
             boolean writes,
             boolean converted,
             List<Property> open,
-            List<Property> initialized) {}
+            List<Property> clearable) {}
 
     private final JsonbRules rules;
     private final Map<Class<?>, Verdict> verdicts = new ConcurrentHashMap<>();
@@ -248,7 +248,7 @@ final class ProviderLimits {
     }
 
     private boolean writesProperties(Object owner, Verdict verdict, int depth) {
-        for (Property property : verdict.initialized()) {
+        for (Property property : verdict.clearable()) {
             if (verdict.model().needsNull(property, property.get(owner))) {
                 return false;
             }
@@ -287,11 +287,7 @@ final class ProviderLimits {
                 model.kind() == TypeKind.OBJECT
                         ? model.written().stream().filter(this::isOpen).toList()
                         : List.of(),
-                converted ? List.of() : initialized(model));
-    }
-
-    private static List<Property> initialized(ClassModel model) {
-        return model.written().stream().filter(model::hasInitialValue).toList();
+                converted ? List.of() : model.clearable());
     }
 
     private boolean isOpen(Property property) {
@@ -304,7 +300,7 @@ final class ProviderLimits {
                                         switch (model.kind()) {
                                             case ANY, OBJECT, FOREIGN ->
                                                     !Modifier.isFinal(model.type().getModifiers())
-                                                            || !initialized(model).isEmpty();
+                                                            || !model.clearable().isEmpty();
                                             case MAP -> true;
                                             case COLLECTION ->
                                                     SortedSet.class.isAssignableFrom(model.type());

@@ -66,6 +66,7 @@ public final class ClassModel {
     private final boolean stateful;
     private final Subtypes subtypes;
     private volatile @Nullable Set<String> initialized;
+    private volatile @Nullable List<Property> clearable;
 
     /** Inspects a class. {@link MappingRules#model} keeps the result. */
     public ClassModel(Class<?> inspected, MappingRules rules) {
@@ -393,12 +394,29 @@ public final class ClassModel {
     }
 
     /**
+     * Returns the properties that may have an {@linkplain #hasInitialValue initial value}.
+     *
+     * @since 0.6
+     */
+    public List<Property> clearable() {
+        List<Property> known = clearable;
+        if (known == null) {
+            known = InitialValues.candidates(this);
+            clearable = known;
+        }
+        return known;
+    }
+
+    /**
      * Returns whether this value of a property must be written as null, instead of being left out.
      *
      * @since 0.5
      */
     public boolean needsNull(Property written, @Nullable Object value) {
-        return hasInitialValue(written) && InitialValues.isNothing(written, value);
+        // The constructor may have side effects, so it runs only for a value that depends on it.
+        return InitialValues.isNothing(written, value)
+                && (initialized != null || clearable().contains(written))
+                && hasInitialValue(written);
     }
 
     /** Returns whether instances have content, of which nothing would be written. */

@@ -18,20 +18,26 @@ final class InitialValues {
 
     private InitialValues() {}
 
-    /** Returns the Java names of those whose null is left out otherwise. It creates an instance. */
-    static Set<String> of(ClassModel model) {
-        Set<String> settable =
-                model.setters().stream().map(Property::javaName).collect(Collectors.toSet());
-        List<Property> omitted =
-                model.written().stream()
-                        .filter(one -> !one.style().nulls() && settable.contains(one.javaName()))
-                        .filter(one -> !GenericTypes.raw(one.type()).isPrimitive())
-                        .filter(one -> !CONTAINERS.contains(kind(one)))
-                        .toList();
-        if (omitted.isEmpty()
-                || model.kind() != TypeKind.OBJECT
+    /** Returns the properties that an instance has to be asked about. It creates none. */
+    static List<Property> candidates(ClassModel model) {
+        if (model.kind() != TypeKind.OBJECT
                 || !(model.creator() instanceof Constructor<?> plain)
                 || plain.getParameterCount() > 0) {
+            return List.of();
+        }
+        Set<String> settable =
+                model.setters().stream().map(Property::javaName).collect(Collectors.toSet());
+        return model.written().stream()
+                .filter(one -> !one.style().nulls() && settable.contains(one.javaName()))
+                .filter(one -> !GenericTypes.raw(one.type()).isPrimitive())
+                .filter(one -> !CONTAINERS.contains(kind(one)))
+                .toList();
+    }
+
+    /** Returns the Java names of those whose null is left out otherwise. It creates an instance. */
+    static Set<String> of(ClassModel model) {
+        List<Property> omitted = model.clearable();
+        if (omitted.isEmpty() || !(model.creator() instanceof Constructor<?> plain)) {
             return Set.of();
         }
         try {
