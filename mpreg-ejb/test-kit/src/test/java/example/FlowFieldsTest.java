@@ -347,4 +347,50 @@ public class FlowFieldsTest {
         assertThatThrownBy(() -> order.field(Order::isLarge))
                 .hasMessageContaining("override ValueCodec.fields");
     }
+
+    public record Paid(String order, String note) {}
+
+    public record PaidLater(String order, String note, String currency) {}
+
+    @Test
+    void aLaterVersionOfASignalMayLeaveAFieldNull() {
+        deploy("0.5");
+        flow.run(
+                api::note,
+                flow.await(Signal.of("paid", Paid.class), Duration.ofDays(1)).field(Paid::note));
+        run();
+
+        shop.mpreg
+                .workflows()
+                .signal("1", Signal.of("paid", PaidLater.class), new PaidLater("1", null, "EUR"));
+
+        assertThat(state()).isEqualTo(WorkflowState.SUCCEEDED);
+    }
+
+    @Test
+    void aConditionTakesAWrittenNullForAnAbsentField() {
+        deploy("0.5");
+        var paid = flow.await(Signal.of("paid", Paid.class), Duration.ofDays(1));
+        flow.run(api::note, "equal").when(paid, new Paid("1", null));
+        run();
+
+        shop.mpreg.rpc().signal("1", "paid", Payload.json("{\"order\":\"1\",\"note\":null}"));
+
+        assertThat(state()).isEqualTo(WorkflowState.SUCCEEDED);
+        assertThat(shop.notes).containsExactly("equal");
+    }
+
+    @Test
+    void theNamesOfSignalsAndKindsMayHaveMarks() {
+        deploy("0.5");
+        flow.discard();
+        flow = shop.mpreg.workflows().define("आदेश", "1");
+        Signal<String> paid = Signal.of("भुगतान", String.class);
+        flow.await(paid, Duration.ofDays(1));
+        run();
+
+        shop.mpreg.workflows().signal("1", paid, "yes");
+
+        assertThat(state()).isEqualTo(WorkflowState.SUCCEEDED);
+    }
 }

@@ -3,6 +3,7 @@ package io.mpreg.api.workflow;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.codec.WrittenField;
+import io.mpreg.wire.name.NameCharacters;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +30,8 @@ public record Signal<T>(String name, Class<T> type) {
     /** The key of a wait's filter that lists the fields of an object, with blanks between them. */
     public static final String FIELDS = "fields";
 
-    private static final Pattern NAME =
-            Pattern.compile("(?=.{1,80}$)[\\p{L}\\p{N}_-]+(\\.[\\p{L}\\p{N}_-]+)*");
+    private static final int MAX_NAME = 80;
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_-]+(\\.[\\p{L}\\p{N}_-]+)*");
 
     public Signal {
         checkName("signal", name);
@@ -44,7 +45,8 @@ public record Signal<T>(String name, Class<T> type) {
 
     /** Refuses a text that cannot name a signal or a kind of workflows. */
     public static void checkName(String field, String name) {
-        if (!NAME.matcher(name).matches()) {
+        if (name.codePointCount(0, name.length()) > MAX_NAME
+                || !NAME.matcher(NameCharacters.withoutMarks(name)).matches()) {
             throw MpregRequestException.field(
                     field, "it must have 1 to 80 letters, digits, '_', '-' or inner dots");
         }

@@ -54,6 +54,17 @@ public final class NameCharacters {
         return length + " characters" + (length > name.length() ? " (a mark counts as three)" : "");
     }
 
+    /** Returns a name without the marks that it may have, for a grammar that lists the rest. */
+    public static String withoutMarks(String name) {
+        StringBuilder rest = new StringBuilder(name.length());
+        for (int i = 0; i < name.length(); i = name.offsetByCodePoints(i, 1)) {
+            if (!isMark(name.codePointAt(i)) || !isWordAt(name, i)) {
+                rest.appendCodePoint(name.codePointAt(i));
+            }
+        }
+        return rest.toString();
+    }
+
     /** Returns the one form (NFC) of all names that differ only in how their marks are encoded. */
     public static String composed(String name) {
         for (int i = 0; i < name.length(); i++) {

@@ -13,6 +13,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.RoleNames;
 import io.mpreg.engine.gate.StoredAccess;
 import io.mpreg.engine.gate.Subject;
+import io.mpreg.wire.name.NameCharacters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,8 @@ record ChangeCheck(Gate gate, Permissions by) {
 
     private void validateRule(AccessEntry entry) {
         AccessSettings configured = gate.configured();
-        if (!RULE_NAME.matcher(entry.name()).matches()) {
+        if (entry.name().length() > MAX_TEXT_LENGTH
+                || !RULE_NAME.matcher(NameCharacters.withoutMarks(entry.name())).matches()) {
             throw wrong(
                     entry,
                     "rule",

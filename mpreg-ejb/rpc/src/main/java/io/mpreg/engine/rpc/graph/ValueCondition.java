@@ -8,6 +8,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,8 +98,9 @@ public record ValueCondition(ValuePath field, Operator operator, @Nullable Objec
             return true;
         }
         if (found instanceof Map<?, ?> one && operand instanceof Map<?, ?> other) {
-            return one.keySet().equals(other.keySet())
-                    && one.keySet().stream().allMatch(key -> same(one.get(key), other.get(key)));
+            // One codec leaves out a field that is null, and another writes it.
+            return Stream.concat(one.keySet().stream(), other.keySet().stream())
+                    .allMatch(key -> same(one.get(key), other.get(key)));
         }
         return Objects.equals(found, operand);
     }
