@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.outbox;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.outbox.OutboxRow.Head;
@@ -160,12 +161,19 @@ final class RowTransfer {
             table.refuse(connection, one.getKey(), describe(one.getValue()));
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "the committed row with SEQ {0} for {1} is refused and stays in MPREG_OUTBOX; set its REFUSAL to NULL to send it again, or delete it: {2}",
+                    "the committed row with SEQ {0} for {1} is refused and stays in MPREG_OUTBOX; {2}: {3}",
                     String.valueOf(one.getKey().sequence()),
                     LogText.of(one.getKey().destination()),
+                    remedy(one.getKey(), one.getValue()),
                     describe(one.getValue()));
         }
         return finished.size();
+    }
+
+    private static String remedy(Head row, MpregException refusal) {
+        return refusal.code() == ErrorCode.CONFLICT && row.destination().startsWith("CALL ")
+                ? "start that workflow with another id, and delete the row"
+                : "set its REFUSAL to NULL to send it again, or delete it";
     }
 
     static String describe(MpregException refusal) {

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.LogLines;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.WorkflowFunctions;
@@ -130,5 +131,21 @@ class HeldRowsTest extends OutboxFixture {
         }
 
         assertThat(node.delivered).containsExactly("q 1");
+    }
+
+    @Test
+    void aStartWhoseIdIsTakenIsNotAdvisedToBeSentAgain() {
+        node.refusals.put("w", ErrorCode.CONFLICT);
+        write(table, start("w"));
+
+        try (LogLines log = new LogLines("io.mpreg.api.cdi.outbox")) {
+            drain(relay);
+
+            assertThat(log.with("stays in MPREG_OUTBOX"))
+                    .singleElement()
+                    .asString()
+                    .contains("another id")
+                    .doesNotContain("send it again");
+        }
     }
 }

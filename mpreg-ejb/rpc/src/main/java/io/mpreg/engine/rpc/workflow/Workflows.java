@@ -348,7 +348,9 @@ public final class Workflows {
                 != (resident != null ? resident.digest : result.get().digest())) {
             throw MpregException.of(
                     ErrorCode.CONFLICT,
-                    "another workflow was submitted with the id '" + id + "'",
+                    "another workflow was submitted with the id '"
+                            + id
+                            + "'; give this one another id",
                     Map.of("requestId", id));
         }
         CallRights.authorizeResult(
