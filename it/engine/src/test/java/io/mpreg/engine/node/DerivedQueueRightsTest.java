@@ -92,6 +92,10 @@ class DerivedQueueRightsTest {
                                         ScheduleSpec.of("other")
                                                 .every(Duration.ofSeconds(1))
                                                 .queue(JOB)));
+        Permissions ada = lab.node("a").gate().permissions(user("ada", "mpreg-admin"));
+        lab.node("a")
+                .access()
+                .put(ada, "queues", "allow administer on mpreg-schedule.# to user:bob");
         assertDenied(() -> bob.queues().bind(QueueBinding.of(JOB, "mine")));
 
         lab.await(

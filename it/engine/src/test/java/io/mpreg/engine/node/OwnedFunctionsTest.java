@@ -16,6 +16,7 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.ApplicationDeclarer;
 import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.workflow.Decision;
@@ -300,5 +301,47 @@ class OwnedFunctionsTest {
         publish("placed", 1);
 
         assertThat(calls).containsExactly("shop 1");
+    }
+
+    private Runnable subscribe(Caller caller, String application, SubscriptionSpec spec) {
+        MpregClient client = client("a", caller);
+        Runnable withdraw =
+                ((ApplicationDeclarer) client.schedules())
+                        .declareReceivers(application, List.of("name audit"));
+        lab.pass(100);
+        Registration name =
+                client.topics()
+                        .subscribe(
+                                spec,
+                                Integer.class,
+                                one -> calls.add(application + " " + one.body()));
+        lab.pass(1_000);
+        return () -> {
+            name.close();
+            withdraw.run();
+            lab.pass(1_000);
+        };
+    }
+
+    private static SubscriptionSpec audit(String topic) {
+        return SubscriptionSpec.of(topic).durable("audit").persistent(true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPersistentNameIsKeptFromAnAnonymousNeighbourButNotFromItsNextVersion(boolean persistent) {
+        start(false);
+        subscribe(anonymous(1), "shop", audit("placed")).run();
+        publish("placed", 1);
+
+        assertThatThrownBy(
+                        () -> subscribe(anonymous(2), "bank", audit("mine").persistent(persistent)))
+                .hasMessageContainingAll("persistent name 'audit'", "[placed]", "shop");
+        publish("placed", 2);
+        subscribe(anonymous(3), "shop", audit("placed")).run();
+        subscribe(anonymous(4), "shop", audit("paid"));
+        publish("paid", 3);
+
+        assertThat(calls).containsExactly("shop 1", "shop 2", "shop 3");
     }
 }

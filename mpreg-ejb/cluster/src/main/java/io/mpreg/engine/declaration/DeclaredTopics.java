@@ -68,7 +68,6 @@ public final class DeclaredTopics {
      * @param subject the receiver in words
      */
     public Optional<MpregException> conflict(Use use, String subject, String queue) {
-        List<String> others = ofOthers(use);
         if (use.bound.stream()
                 .anyMatch(
                         pattern ->
@@ -78,7 +77,7 @@ public final class DeclaredTopics {
                                                 .isPresent())) {
             return Optional.empty();
         }
-        return others.stream()
+        return use.bound.stream()
                 .flatMap(pattern -> holder(use, pattern).stream())
                 .distinct()
                 .filter(application -> !receivers.runs(application))
@@ -90,14 +89,18 @@ public final class DeclaredTopics {
                                         "%s collects %s for %s, which declares it and is away; choose another name. If that application is gone for good, discard its messages with 'mpreg queue rm %s'"
                                                 .formatted(
                                                         subject,
-                                                        others,
+                                                        use.bound,
                                                         ReceiverKeys.ownerOf(application).name(),
                                                         queue),
                                         Map.of("queue", queue)));
     }
 
-    /** Records the patterns of a client. A change may be left out, so the client repeats this. */
-    public void hold(Use use) {
+    /** Throws the {@link #conflict}, or else records the patterns of a client. */
+    public void admit(Use use, String subject, String queue) {
+        Optional<MpregException> conflict = conflict(use, subject, queue);
+        if (conflict.isPresent()) {
+            throw conflict.get();
+        }
         stored.keys().stream()
                 .filter(receiver -> receivers.applications(receiver).size() < 2)
                 .forEach(receiver -> stored.change(receiver, present -> Optional.empty()));

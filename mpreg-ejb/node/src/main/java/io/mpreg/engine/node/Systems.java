@@ -110,6 +110,7 @@ final class Systems implements AutoCloseable {
                         cluster());
         declarations = new Declarations(node.registry(), cluster(), info().node());
         rpc().follow(declarations);
+        exchange().follow(declarations.topics());
         Orphans orphans = queues().findOrphans(declarations.receivers(), node.registry());
         federation = routing.federation().map(this::federate);
         transactions =

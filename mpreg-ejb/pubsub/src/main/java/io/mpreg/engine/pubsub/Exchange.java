@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.declaration.DeclaredTopics;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
@@ -209,6 +210,11 @@ public final class Exchange implements AutoCloseable {
     void declare(ClientContext context, SubscriptionSpec given) {
         SubscriptionSpec spec = withDefaults(context, given);
         subscribing.declare(context, spec, terms(context, spec));
+    }
+
+    /** Keeps the topics of declared names from other applications, from now on. */
+    public void follow(DeclaredTopics declared) {
+        shared.declared = Optional.of(declared);
     }
 
     public void standIns(StandIns source) {

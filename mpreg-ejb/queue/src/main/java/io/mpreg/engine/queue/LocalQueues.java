@@ -256,7 +256,7 @@ final class LocalQueues implements NodeQueueClient {
                                 known ->
                                         permissions.usesQueue(binding.queue())
                                                 && known.has(binding))
-                        .orElseGet(() -> edit(binding.queue()))
+                        .orElseGet(() -> editBindings(binding.queue()))
                         .bind(binding);
         if (TemporaryQueue.isTemporary(binding.queue())) {
             temporaries.confirm(binding.queue());
@@ -268,6 +268,14 @@ final class LocalQueues implements NodeQueueClient {
             announce();
             shared.events.bound(binding, context.caller());
         }
+    }
+
+    /* Each message in the queue of a scheduled method runs that method, and a publisher needs no right to do so. */
+    private QueueEditor editBindings(String queue) {
+        if (QueueKind.of(queue) == QueueKind.SCHEDULE) {
+            ClientSends.authorize(context, queue);
+        }
+        return edit(queue);
     }
 
     @Override

@@ -6,6 +6,8 @@ import io.mpreg.api.codec.mapping.ClassModel;
 import io.mpreg.api.codec.mapping.GenericTypes;
 import io.mpreg.api.codec.mapping.MappingRules;
 import io.mpreg.api.codec.mapping.Property;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.wire.rpc.FunctionSignature;
 import io.mpreg.wire.rpc.JsonKind;
 import java.lang.invoke.MethodType;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 
 /** The signatures of an application's functions, with which the nodes compare open workflows. */
 final class DeclaredFunctions {
@@ -41,6 +44,20 @@ final class DeclaredFunctions {
                                 Comparator.comparing(FunctionSignature::function)
                                         .thenComparing(FunctionSignature::version))
                         .toList());
+    }
+
+    /** Returns the entries of the functions that have no private version. */
+    static Stream<String> exports(List<ServedMethod> methods, Edition edition) {
+        Map<String, Boolean> open = new TreeMap<>();
+        for (ServedMethod method : methods) {
+            if (method instanceof FunctionMethod function) {
+                open.merge(
+                        function.annotation().value(),
+                        function.exported() || !edition.has(EditionOption.PRIVATE_FUNCTIONS),
+                        Boolean::logicalAnd);
+            }
+        }
+        return open.keySet().stream().filter(open::get).map(FunctionSignature::export);
     }
 
     private static FunctionSignature describe(FunctionMethod method, Optional<MappingRules> rules) {

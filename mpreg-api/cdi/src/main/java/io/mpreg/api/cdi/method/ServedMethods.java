@@ -315,6 +315,7 @@ public final class ServedMethods {
                         queues.names().stream().map(queue -> "queue " + queue),
                         bindings.definitions(),
                         Stream.of(DeclaredFunctions.entry(found, rules)),
+                        DeclaredFunctions.exports(found, node.application().settings().edition()),
                         node.regions().names().stream().map(region -> "region " + region))
                 .flatMap(Function.identity())
                 .distinct()

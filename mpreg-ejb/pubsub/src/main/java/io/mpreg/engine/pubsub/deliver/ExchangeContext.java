@@ -3,6 +3,7 @@ package io.mpreg.engine.pubsub.deliver;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
+import io.mpreg.engine.declaration.DeclaredTopics;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.backlog.Sequencer;
@@ -13,6 +14,7 @@ import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,11 @@ public final class ExchangeContext {
 
     /** The last mark that any name has given to a message. */
     public final AtomicLong marks;
+
+    /**
+     * The applications that the patterns of persistent names belong to; empty without a registry.
+     */
+    public volatile Optional<DeclaredTopics> declared = Optional.empty();
 
     private volatile boolean closed;
     private volatile OtherNodes others = OtherNodes.NONE;

@@ -4,6 +4,8 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
+import io.mpreg.engine.declaration.DeclaredTopics;
+import io.mpreg.engine.declaration.ReceiverKeys;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.Subscriptions;
@@ -20,6 +22,7 @@ import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues.WhenFull;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.HybridClock;
+import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.topic.Rejection;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -124,6 +127,7 @@ public final class PersistentNames implements AutoCloseable {
 
     private LocalSubscription open(
             SubscribeRequest request, @Nullable LocalSubscription before, MessagesInMemory memory) {
+        admit(request);
         boolean redefined =
                 directory.of(request.name()).stream()
                         .anyMatch(one -> !NameDirectory.coverAlike(one.terms(), request.terms()));
@@ -173,6 +177,28 @@ public final class PersistentNames implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    /** Refuses a subscriber whose patterns would displace those of an application that is away. */
+    private void admit(SubscribeRequest request) {
+        DeclaredTopics declared = shared.declared.orElse(null);
+        if (declared == null) {
+            return;
+        }
+        PersistentName name = request.name();
+        queues.awaitDefinition(name.queue());
+        DeclaredTopics.Use use =
+                new DeclaredTopics.Use(
+                        request.caller(),
+                        ReceiverKeys.ofName(request.caller().owner(), name.name()),
+                        directory.of(name).stream()
+                                .flatMap(one -> one.definition().patterns().stream())
+                                .distinct()
+                                .toList(),
+                        request.terms().patterns().patterns().stream()
+                                .map(TopicPattern::value)
+                                .toList());
+        declared.admit(use, "persistent name '" + name.name() + "'", name.queue());
     }
 
     private boolean hasExpired(NameAttachments.Seated seated) {
@@ -306,6 +332,7 @@ public final class PersistentNames implements AutoCloseable {
         if (receiver == null) {
             return Optional.empty();
         }
+        admit(request);
         if (!replacing(before, () -> seats.clear(queue, request, before))) {
             return Optional.empty();
         }
