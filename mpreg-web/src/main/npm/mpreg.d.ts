@@ -118,7 +118,7 @@ export type Options = {
     client?: string;
     /**
      * the release that the program was written for; "0.4" unless set. It sets the
-     * defaults of the next nine options, see docs/reference/editions.md
+     * defaults of the next ten options, see docs/reference/editions.md
      */
     compatibility?: "0.2" | "0.3" | "0.4" | "0.5" | "0.6";
     /**
@@ -153,6 +153,10 @@ export type Options = {
      * whether a message that a consumer, persistent subscriber or function by topic rejects gets 20 tries over a day
      */
     longRetries?: boolean;
+    /**
+     * whether a message that a persistent subscriber keeps rejecting becomes a dead letter before the name is full
+     */
+    setAside?: boolean;
     /**
      * whether a secured node lets only this user call a function that is not `exported`
      */
@@ -535,7 +539,7 @@ export type Schedule = {
  * @typedef {object} Options
  * @property {string} [client] the name of the application, for the node
  * @property {"0.2"|"0.3"|"0.4"|"0.5"|"0.6"} [compatibility] the release that the program was written for; "0.4" unless set. It sets the
- *   defaults of the next nine options, see docs/reference/editions.md
+ *   defaults of the next ten options, see docs/reference/editions.md
  * @property {boolean} [namesYield] whether a persistent name stops refusing publishers after a day without a subscriber
  * @property {boolean} [oneEventEach] whether consecutive steps that wait for the same pattern need an event each
  * @property {boolean} [strictIds] whether a workflow is refused while an absent node may have its id
@@ -544,6 +548,7 @@ export type Schedule = {
  * @property {boolean} [keepResults] whether a workflow's result stays for its whole time, however many others end
  * @property {boolean} [typedReferences] whether the arguments of `invoke` are always data
  * @property {boolean} [longRetries] whether a message that a consumer, persistent subscriber or function by topic rejects gets 20 tries over a day
+ * @property {boolean} [setAside] whether a message that a persistent subscriber keeps rejecting becomes a dead letter before the name is full
  * @property {boolean} [privateFunctions] whether a secured node lets only this user call a function that is not `exported`
  * @property {number} [timeoutMs] the request timeout; 30 000 unless set
  * @property {number} [patienceMs] the time that a request waits for a connection; 10 000 unless set

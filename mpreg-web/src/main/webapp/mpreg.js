@@ -59,6 +59,7 @@ const EDITION_OPTIONS = {
   stepTimeouts: [false, true, true, true, true],
   typedReferences: [false, true, true, true, true],
   longRetries: [false, false, false, true, true],
+  setAside: [false, false, false, false, true],
   undoOnPurpose: [false, false, false, true, true],
   keepResults: [false, false, false, true, true],
   privateFunctions: [false, false, false, true, true],
@@ -197,7 +198,7 @@ export function inOrder(...commands) {
  * @typedef {object} Options
  * @property {string} [client] the name of the application, for the node
  * @property {"0.2"|"0.3"|"0.4"|"0.5"|"0.6"} [compatibility] the release that the program was written for; "0.4" unless set. It sets the
- *   defaults of the next nine options, see docs/reference/editions.md
+ *   defaults of the next ten options, see docs/reference/editions.md
  * @property {boolean} [namesYield] whether a persistent name stops refusing publishers after a day without a subscriber
  * @property {boolean} [oneEventEach] whether consecutive steps that wait for the same pattern need an event each
  * @property {boolean} [strictIds] whether a workflow is refused while an absent node may have its id
@@ -206,6 +207,7 @@ export function inOrder(...commands) {
  * @property {boolean} [keepResults] whether a workflow's result stays for its whole time, however many others end
  * @property {boolean} [typedReferences] whether the arguments of `invoke` are always data
  * @property {boolean} [longRetries] whether a message that a consumer, persistent subscriber or function by topic rejects gets 20 tries over a day
+ * @property {boolean} [setAside] whether a message that a persistent subscriber keeps rejecting becomes a dead letter before the name is full
  * @property {boolean} [privateFunctions] whether a secured node lets only this user call a function that is not `exported`
  * @property {number} [timeoutMs] the request timeout; 30 000 unless set
  * @property {number} [patienceMs] the time that a request waits for a connection; 10 000 unless set
@@ -1049,6 +1051,9 @@ export class Mpreg {
       }
       if (this.#options.longRetries) {
         subscription.fields.longRetries ??= true;
+      }
+      if (this.#options.setAside && subscription.fields.longRetries) {
+        subscription.fields.setAside ??= true;
       }
     }
     this.#sendAcks(); // the node takes back what is not acknowledged when the request arrives

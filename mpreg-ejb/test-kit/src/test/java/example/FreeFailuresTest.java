@@ -2,15 +2,24 @@ package example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.lock.MpregLocked;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.ExceptionText;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.MpregFunction;
+import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
+import io.mpreg.api.workflow.Retry;
+import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.test.TestNode;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
@@ -67,6 +76,7 @@ class FreeFailuresTest {
 
         @MpregConsumer(queue = "own")
         @MpregSubscribe("own")
+        @MpregFunction("own")
         @CircuitBreaker
         public void call(int order) {
             partners.done.add(order);
@@ -86,6 +96,7 @@ class FreeFailuresTest {
 
         @MpregConsumer(queue = "mixed")
         @MpregSubscribe("mixed")
+        @MpregFunction("mixed")
         public void mixed(int order) {
             if (order % 10 == 0) {
                 guarded.call(order);
@@ -164,6 +175,48 @@ class FreeFailuresTest {
                                 .deadLetterException("mixed", dead("mixed").get(0).messageId())
                                 .map(ExceptionText::type))
                 .contains(CircuitBreakerOpenException.class.getName());
+    }
+
+    private WorkflowStatus.Call stepAfterAnHour(String function) {
+        RpcClient rpc = node.client().rpc();
+        Command step = Command.of("a", function, 0).retry(Retry.attempts(3));
+        rpc.submit(RpcRequest.of(step).requestId("r"));
+        node.advance(Duration.ofHours(1));
+        return rpc.status("r").orElseThrow().step("a").call();
+    }
+
+    @Test
+    void soItDoesForAStep() {
+        start("0.5");
+
+        assertThat(stepAfterAnHour("mixed").failures()).isEqualTo(3);
+        assertThat(partners.refused).hasSize(3);
+    }
+
+    @Test
+    void soDoesALostProviderBehindTheBodyOfARegisteredStep() {
+        start("0.5");
+        RpcClient rpc = node.client().rpc();
+        rpc.register(
+                FunctionSpec.named("inner"),
+                call -> {
+                    partners.refused.add(0);
+                    throw MpregException.of(ErrorCode.PROVIDER_UNREACHABLE, "no database");
+                });
+        rpc.register(FunctionSpec.named("outer"), call -> rpc.call("inner"));
+
+        assertThat(stepAfterAnHour("outer").failures()).isEqualTo(3);
+        assertThat(partners.refused).hasSize(3);
+    }
+
+    @Test
+    void aStepWaitsForItsOwnBreaker() {
+        start("0.5");
+
+        assertThat(stepAfterAnHour("own").failures()).isZero();
+        recover();
+
+        assertThat(partners.done).containsExactly(0);
     }
 
     @ParameterizedTest

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.queue.MpregAbortOn;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SharedSubscription;
@@ -22,9 +25,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Persistent subscribers whose exception is a rejection. */
@@ -32,6 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RetriedSubscriberTest {
 
     private static final Map<String, String> NEWEST = Map.of("mpreg.client.compatibility", "0.5");
+
+    private static final int BAD = 1_000;
 
     @Singleton
     public static class Billing {
@@ -57,6 +64,9 @@ class RetriedSubscriberTest {
             calls.add(order);
             if (order < 0) {
                 throw new IllegalArgumentException("no such order");
+            }
+            if (order >= BAD) {
+                throw new IllegalStateException("never");
             }
             if (order % 2 == 0 && Collections.frequency(calls, order) < 3) {
                 throw new IllegalStateException("not yet");
@@ -124,6 +134,68 @@ class RetriedSubscriberTest {
                                     .orElseThrow()
                                     .stack())
                     .contains("IllegalArgumentException", "Billing.bill");
+        }
+    }
+
+    /** Publishes an order each second, and returns those that a healthy queue has got. */
+    private static long publishBesideAQueue(TestCluster cluster, IntStream orders) {
+        MpregClient client = cluster.client();
+        client.queues().create(QueueSpec.named("healthy"));
+        client.queues().bind(QueueBinding.of("healthy", "shared"));
+        orders.forEach(
+                order -> {
+                    try {
+                        publish(client, "shared", order);
+                    } catch (MpregLimitException full) {
+                        assertThat(full).hasMessageContaining("durable name 'shared'");
+                    }
+                    cluster.advance(Duration.ofSeconds(1));
+                });
+        cluster.takeFailures();
+        return client.queues().info("healthy").orElseThrow().stats().depth();
+    }
+
+    private static TestCluster withSmallNames(int nodes, String edition) {
+        return TestCluster.start(
+                nodes,
+                Map.of(
+                        "mpreg.client.compatibility",
+                        edition,
+                        "mpreg.pubsub.durable-messages",
+                        "25"),
+                Billing.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0.5, 25, 0", "1, 0.6, 60, 1", "3, 0.6, 60, 1"})
+    void aBadMessageLeavesBeforeItsNameStopsOtherReceivers(
+            int nodes, String edition, int received, int dead) {
+        try (TestCluster cluster = withSmallNames(nodes, edition)) {
+            IntStream orders = IntStream.range(0, 60).map(i -> i == 0 ? BAD : 2 * i + 1);
+
+            assertThat(publishBesideAQueue(cluster, orders)).isEqualTo(received);
+
+            QueueClient queues = cluster.client().queues();
+            assertThat(queues.deadLetters("mpreg.durable.app-application.shared", 9))
+                    .hasSize(dead)
+                    .allMatch(letter -> letter.reason().startsWith("set aside"));
+            assertThat(queues.browse("invoices", 99))
+                    .map(one -> Integer.valueOf(one.payload().text()))
+                    .hasSize(59 * dead)
+                    .isSorted();
+        }
+    }
+
+    @Test
+    void aSubscriberThatFailsForAllMessagesKeepsAllButTen() {
+        try (TestCluster cluster = withSmallNames(1, "0.6")) {
+            assertThat(publishBesideAQueue(cluster, IntStream.range(BAD, BAD + 200))).isEqualTo(35);
+
+            assertThat(
+                            cluster.client()
+                                    .queues()
+                                    .deadLetters("mpreg.durable.app-application.shared", 99))
+                    .hasSize(10);
         }
     }
 

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.schedule.MpregSchedule;
+import io.mpreg.api.topic.Publication;
 import io.mpreg.bench.server.Product;
 import io.mpreg.bench.server.TestUsers;
 import io.mpreg.client.Receiver;
@@ -22,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -289,6 +293,57 @@ abstract class ApplicationCodeTable {
                         }
                     });
         }
+    }
+
+    /* The function may have 64 calls at once, and the pool has 25 connections for them. */
+    @Test
+    @Order(6)
+    void callsThatWaitForAConnectionHaveNoThread() {
+        onEachServer(
+                server -> {
+                    MpregClient client = server.client();
+                    for (String archive : ARCHIVES) {
+                        String row = archive + ".cdi.backlog";
+                        BlockingQueue<Switchboard.Call> held = server.switchboard.hold(row);
+                        Publication call =
+                                Publication.on(row)
+                                        .payload("held")
+                                        .guarantee(Guarantee.AT_LEAST_ONCE);
+                        Stream.generate(
+                                        () ->
+                                                client.topics()
+                                                        .publishAsync(call)
+                                                        .toCompletableFuture())
+                                .limit(64)
+                                .toList()
+                                .forEach(CompletableFuture::join);
+                        await().atMost(Cell.PATIENCE)
+                                .until(
+                                        () ->
+                                                held.size() >= 25
+                                                        && backlog(client, row).inFlight() == 64);
+
+                        assertThat(client.rpc().call(archive + ".cdi.threads").as(Long.class))
+                                .isLessThan(45);
+
+                        server.switchboard.release(row);
+                        await().atMost(Cell.PATIENCE)
+                                .until(() -> backlog(client, row).acknowledged() == 64);
+                    }
+                });
+    }
+
+    private static QueueStats backlog(MpregClient client, String function) {
+        return client.queues().list().stream()
+                .filter(
+                        queue ->
+                                queue.startsWith(
+                                                "mpreg.durable.function."
+                                                        + function.substring(0, 3))
+                                        && queue.endsWith("backlog"))
+                .map(queue -> client.queues().info(queue).orElseThrow().stats())
+                .findFirst()
+                .orElseThrow();
     }
 
     /* A listener, a generator and the crowd have no transaction. */

@@ -112,6 +112,7 @@ class KitOwnTransactionTest extends PostgresFixture {
                 @Override
                 public void close() {}
             };
+    private String edition = "0.6";
     private TestCluster cluster;
 
     interface Thing {
@@ -302,6 +303,11 @@ class KitOwnTransactionTest extends PostgresFixture {
                                 + IGNORE,
                         "TransactionalException",
                         work -> work.beans.never()),
+                row(
+                        "a bean's UserTransaction",
+                        "forbids UserTransaction.begin; declare the method with " + IGNORE,
+                        "NotSupportedException",
+                        work -> work.beans.begin()),
                 row("commit", control, jdbc, work -> use(pool, Connection::commit)),
                 row("rollback", control, jdbc, work -> use(pool, Connection::rollback)),
                 row("setAutoCommit", control, jdbc, work -> use(pool, c -> c.setAutoCommit(true))),
@@ -409,7 +415,7 @@ class KitOwnTransactionTest extends PostgresFixture {
     private void start(Thing given, int retries, String maxRunTime) throws SQLException {
         thing = given;
         tables.execute("DROP TABLE IF EXISTS MPREG_OUTBOX, MPREG_INBOX, MPREG_STEP");
-        Map<String, String> keys = new HashMap<>(Site.applicationKeys("0.6", "jdbc/shop"));
+        Map<String, String> keys = new HashMap<>(Site.applicationKeys(edition, "jdbc/shop"));
         keys.put("mpreg.queue.max-retries", Integer.toString(retries));
         keys.put("mpreg.client.max-run-time", maxRunTime);
         keys.put("mpreg.monitor.alert.message-failing", "1s");
@@ -528,15 +534,34 @@ class KitOwnTransactionTest extends PostgresFixture {
     }
 
     @Test
-    void aCalledBeanWithAUserTransactionTakesItsMethodOutOfTheTransaction() throws SQLException {
+    void inEdition05ABeanWithAUserTransactionTakesItsCallerOutOfTheTransaction()
+            throws SQLException {
+        edition = "0.5";
         start(work -> work.beans.begin(), 0, "30m");
-        cluster.advance(Duration.ofSeconds(10));
+        cluster.advance(Duration.ofSeconds(80));
 
         for (String kind : KINDS) {
             assertExplained(
                     kind, "forbids UserTransaction.begin; declare the method with " + IGNORE, log);
         }
         assertThat(deadLetters()).isEmpty();
+        assertThat(cluster.client().monitor().alerts().items())
+                .filteredOn(alert -> alert.type().equals("no_transaction"))
+                .hasSizeGreaterThan(5)
+                .allMatch(alert -> alert.message().contains("keep-transaction"));
+    }
+
+    @Test
+    void aCallThatBeginsAUserTransactionLeavesLaterCallsTheirTransaction() throws SQLException {
+        start(work -> work.beans.begin(), 20, "30m");
+        cluster.advance(Duration.ofMillis(500));
+        List<Boolean> inTransaction = new CopyOnWriteArrayList<>();
+        thing = work -> inTransaction.add(work.jta.getTransactionKey() != null);
+
+        cluster.advance(Duration.ofSeconds(20));
+
+        assertThat(inTransaction).hasSameSizeAs(KINDS).containsOnly(true);
+        assertThat(cluster.client().monitor().alerts().toString()).doesNotContain("no_transaction");
     }
 
     @Test

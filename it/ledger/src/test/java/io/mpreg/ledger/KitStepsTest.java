@@ -289,6 +289,52 @@ class KitStepsTest extends PostgresFixture {
         assertThat(tries).hasValue(3);
     }
 
+    @ParameterizedTest
+    @CsvSource({"pay, 1", "book, 0"})
+    void aRefusalAnswersForEarlierTriesOnlyIfTheyTouchNothingButTheDatabase(
+            String function, int unknown) {
+        ending =
+                number ->
+                        fail(
+                                number == 1
+                                        ? new IOException()
+                                        : new MpregRefusalException("NO", "no"));
+        start(1, "0.5");
+
+        submit(Command.of("pay", function, "c1"));
+
+        assertThat(result().stepsUnknown()).hasSize(unknown);
+        assertThat(result().outcomes().get("pay").error().orElseThrow().type()).isEqualTo("NO");
+        assertThat(cluster.client().monitor().alerts().items())
+                .filteredOn(alert -> alert.type().equals("step_unknown"))
+                .hasSize(unknown);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.6, book, CANCELLED",
+        "0.6, read, CANCELLED",
+        "0.6, pay, COMPENSATING",
+        "0.5, book, COMPENSATING"
+    })
+    void aStopSettlesAFailingStepWithACompensationByItsRow(
+            String edition, String function, WorkflowState state) throws SQLException {
+        ending = number -> fail(new IOException());
+        start(1, edition);
+        Command step =
+                function.equals("read")
+                        ? Command.of("pay", function)
+                        : Command.of("pay", function, "c1");
+        submit(step.compensate("decline"));
+
+        rpc().cancel("claim");
+        cluster.advance(SOON);
+
+        cluster.takeFailures();
+        assertThat(rpc().status("claim").orElseThrow().state()).isEqualTo(state);
+        assertPaid(0);
+    }
+
     @Test
     void onlyTheFinalRefusalIsStored() throws SQLException {
         ending = number -> fail(new NumberFormatException("refusal " + number));

@@ -78,6 +78,7 @@ public final class Receiver {
     private String registrationProblem = "it is not registered yet";
     private long unregisteredSince;
     private String failure = "";
+    private String withoutTransaction = "";
     private long failingSince;
     private long failedAt;
     private long nextWarning = Long.MIN_VALUE;
@@ -142,6 +143,15 @@ public final class Receiver {
      */
     public synchronized boolean wasAnswered() {
         return answered;
+    }
+
+    /**
+     * Notes that it goes on without the transaction that it was deployed with.
+     *
+     * @since 0.6
+     */
+    public synchronized void lostTransaction(String reason) {
+        withoutTransaction = reason;
     }
 
     /** Takes it off the list, because its application has closed it. */
@@ -274,7 +284,7 @@ public final class Receiver {
         return isPaused(now)
                 ? new ReceiverReport(
                         kind.label(), name, State.PAUSED, failure, failedAt - failingSince)
-                : new ReceiverReport(kind.label(), name, State.RUNNING, "", 0);
+                : new ReceiverReport(kind.label(), name, State.RUNNING, withoutTransaction, 0);
     }
 
     /* The reports compare the counts, so that no call has to read the clock. */

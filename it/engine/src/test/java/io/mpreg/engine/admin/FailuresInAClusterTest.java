@@ -19,6 +19,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.node.LoggedProblems;
 import io.mpreg.engine.queue.spi.ConsumerSharing;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -184,7 +185,7 @@ class FailuresInAClusterTest extends BackupFixture {
                         queue,
                         "s",
                         ConsumerSharing.SOLE,
-                        true,
+                        SubscriptionQueues.Retries.LONG,
                         delivery -> {
                             int number = Integer.parseInt(delivery.payload().text());
                             if (delivery.isSettled()) {

@@ -26,6 +26,7 @@ import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.rpc.CallScope;
+import io.mpreg.wire.rpc.DeferringHandler;
 import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.ReportedFailure;
 import io.mpreg.wire.rpc.RpcForms;
@@ -45,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -142,6 +144,13 @@ final class RemoteInvocation implements RpcContext, WaitingCall {
         }
     }
 
+    /** Returns the end of the wait that a handler asks for before this call. */
+    Optional<CompletionStage<?>> deferBy(FunctionHandler handler) {
+        return handler instanceof DeferringHandler deferring
+                ? deferring.defer(this, terms)
+                : Optional.empty();
+    }
+
     @Override
     public Headers headers() {
         return headers;
@@ -194,7 +203,13 @@ final class RemoteInvocation implements RpcContext, WaitingCall {
             fail(FunctionFailure.fault(ThrownFailures.message(thrown), CallDenial.TYPE));
         } else if (thrown instanceof MpregException typed
                 && (isLoss(typed) || CallRefusal.is(typed))) {
-            refuse(typed.code(), ThrownFailures.message(thrown));
+            fail(
+                    new FunctionFailure(
+                            FunctionFailure.Kind.FAULT,
+                            ThrownFailures.message(thrown),
+                            TriggeredCalls.isOfNestedCall(typed)
+                                    ? List.of(typed.code().id(), TriggeredCalls.NESTED)
+                                    : List.of(typed.code().id())));
         } else if (isOfMessage()) {
             FunctionFailure failure = ThrownFailures.of(thrown);
             ExceptionText text =

@@ -23,6 +23,7 @@ import io.mpreg.wire.text.LogText;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -125,8 +126,23 @@ final class RemoteProvider implements Registration, Restorable {
             return;
         }
         providers.started(invocation);
+        submit(invocation, task -> connection.run(task, eligibility), () -> begin(invocation));
+    }
+
+    private void begin(RemoteInvocation invocation) {
+        Executor threads = connection.threads().callbacks();
+        invocation
+                .deferBy(handler)
+                .ifPresentOrElse(
+                        turn ->
+                                turn.thenRun(
+                                        () -> submit(invocation, threads, () -> run(invocation))),
+                        () -> run(invocation));
+    }
+
+    private void submit(RemoteInvocation invocation, Executor executor, Runnable task) {
         try {
-            connection.run(() -> run(invocation), eligibility);
+            executor.execute(task);
         } catch (RejectedExecutionException e) {
             ended(invocation);
             invocation.refuse(ErrorCode.LIMIT_REACHED, "the provider has no thread to run on");

@@ -193,7 +193,8 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                         spec.persistent(),
                         continues,
                         spec.persistent() && topics.namesYield(),
-                        listener.retries(spec)));
+                        listener.retries(spec),
+                        listener.setsAside(spec)));
     }
 
     /**

@@ -20,6 +20,11 @@ record TopicListener<T>(ValueCodec codec, Type type, MessageListener<T> listener
         return spec.persistent() && codec.edition().has(EditionOption.LONG_RETRIES);
     }
 
+    /** Returns whether such a message leaves the name before that is full. */
+    boolean setsAside(SubscriptionSpec spec) {
+        return retries(spec) && codec.edition().has(EditionOption.SET_ASIDE);
+    }
+
     @SuppressWarnings({
         "unchecked",
         "ReferenceEquality"

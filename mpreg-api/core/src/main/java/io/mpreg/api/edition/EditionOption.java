@@ -176,6 +176,27 @@ public enum EditionOption {
     REPEAT_IDS(false, false, false, false, true),
 
     /**
+     * A call that begins a {@code UserTransaction} within MPREG's transaction fails like any other.
+     * If false, its method runs without transaction and inbox from then on, and raises the alert
+     * {@code no_transaction}.
+     */
+    KEEP_TRANSACTION(false, false, false, false, true),
+
+    /**
+     * When a workflow stops, a step in doubt with {@code @MpregTouches} is settled by its row, also
+     * if it has a compensation. If false, such a step is called until it returns or refuses. The
+     * provider's value counts.
+     */
+    ROW_SETTLES(false, false, false, false, true),
+
+    /**
+     * A message that a persistent subscriber has rejected four times becomes a dead letter when the
+     * messages behind it have nearly filled the name. If false, it gets all its tries, and the full
+     * name refuses publications for all receivers meanwhile.
+     */
+    SET_ASIDE(false, false, false, false, true),
+
+    /**
      * In a script, {@code mpreg check} leaves the alerts that a cause explains out of its line. If
      * false, they follow the cause. A terminal never shows them there.
      */

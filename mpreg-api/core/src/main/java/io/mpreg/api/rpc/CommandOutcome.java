@@ -14,7 +14,8 @@ import java.util.OptionalLong;
  * @param value its result, if it succeeded
  * @param error the error, if it failed, timed out or was cancelled
  * @param skippedBecause the command whose failure kept it from running, if it was skipped; its own
- *     name if an operator has let the workflow go on without its answer
+ *     name if the workflow has gone on without the answer of a try, after an operator's skip or a
+ *     later refusal
  * @param level its level in the graph, counted from 0
  * @param node the node that ran it; empty if it did not run
  * @param attempt the number of the final attempt, counted from 1; 0 if it did not run

@@ -105,7 +105,8 @@ public record RpcResult(
 
     /**
      * Returns the names of the steps that may have had their effect, and were not undone. They were
-     * invoked, and have ended without a value, a refusal or a verdict.
+     * invoked, and have ended without a value, a refusal or a verdict, or have refused only after a
+     * try in doubt.
      *
      * @since 0.5
      */
@@ -133,7 +134,7 @@ public record RpcResult(
                 && step.error()
                         .filter(
                                 error ->
-                                        error.refusal()
+                                        (error.refusal() && step.skippedBecause().isEmpty())
                                                 || error.type()
                                                         .equals(CommandOutcome.Error.NOT_DONE))
                         .isEmpty();

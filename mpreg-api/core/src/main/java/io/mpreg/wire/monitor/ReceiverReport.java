@@ -5,7 +5,8 @@ package io.mpreg.wire.monitor;
  *
  * @param kind such as {@code consumer} or {@code incoming channel}
  * @param name its class and method
- * @param reason the cause of any state but {@code RUNNING}
+ * @param reason the cause of the state; with {@code RUNNING}, that for which it has lost its
+ *     transaction, or empty
  * @param troubleMs the time since it last ran; 0 while it does
  */
 public record ReceiverReport(String kind, String name, State state, String reason, long troubleMs) {

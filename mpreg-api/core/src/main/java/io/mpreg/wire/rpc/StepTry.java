@@ -16,6 +16,9 @@ import java.util.List;
  *     its end
  * @param unless the compensations that lost nodes may have made. If one has a row, the step must be
  *     refused
+ * @param onPurpose whether the workflow is undone only on purpose, so that a fault ends no step.
+ *     Only nodes are told
+ * @param settles whether the workflow has stopped, and calls the step only to learn its outcome
  */
 public record StepTry(
         String run,
@@ -23,9 +26,11 @@ public record StepTry(
         List<String> repeated,
         long maxValueBytes,
         boolean foreign,
-        List<Undo> unless) {
+        List<Undo> unless,
+        boolean onPurpose,
+        boolean settles) {
 
-    /** The type of the refusal which says that a step has had no effect, and never will. */
+    /** A type of the refusal which says that no try of a step has had an effect, or ever will. */
     public static final String NOT_DONE = CommandOutcome.Error.NOT_DONE;
 
     /** The type of the fault with which an inquiry says that only a person can tell. */
@@ -33,7 +38,7 @@ public record StepTry(
 
     /** The form in the protocol. */
     public static final Form<StepTry> FORM =
-            Form.builder(StepTry.class).omitPreset("unless").build();
+            Form.builder(StepTry.class).omitPreset("unless", "onPurpose", "settles").build();
 
     /** A compensation, by the parts of its row's key. */
     public record Undo(String command, String function) {}
@@ -57,7 +62,7 @@ public record StepTry(
 
     /** Creates the terms for a provider in the workflow's cluster. */
     public StepTry(String run, Purpose purpose, List<String> repeated, long maxValueBytes) {
-        this(run, purpose, repeated, maxValueBytes, false, List.of());
+        this(run, purpose, repeated, maxValueBytes, false, List.of(), false, false);
     }
 
     /** Returns the terms of {@link Purpose#INQUIRE}. */
@@ -88,13 +93,21 @@ public record StepTry(
                                                 || FunctionFailure.includes(failure.types(), type));
     }
 
-    /** Returns these terms with a further limit of the value. */
-    public StepTry limitedTo(long bytes) {
-        return new StepTry(run, purpose, repeated, Math.min(bytes, maxValueBytes), foreign, unless);
+    /** Returns the terms that a provider gets, with its limit of the value. */
+    public StepTry forProvider(long bytes) {
+        return new StepTry(
+                run,
+                purpose,
+                repeated,
+                Math.min(bytes, maxValueBytes),
+                foreign,
+                unless,
+                false,
+                settles);
     }
 
     /** Returns these terms as they arrive in another cluster. */
     public StepTry asForeign() {
-        return new StepTry(run, purpose, repeated, maxValueBytes, true, unless);
+        return new StepTry(run, purpose, repeated, maxValueBytes, true, unless, onPurpose, settles);
     }
 }

@@ -19,6 +19,9 @@ public final class TriggeredCalls {
      */
     public static final String EXPIRES = "mpreg.expires";
 
+    /** One of the {@code supertypes} of a lost provider, if it is that of a nested call. */
+    public static final String NESTED = "mpreg.NestedCall";
+
     private static final int MESSAGE_ID_LENGTH = 26;
     private static final int LENGTH = 63;
 

@@ -42,6 +42,7 @@ public final class TopicForms {
      *     replaces
      * @param yields whether its persistent name becomes an orphan after a day without a subscriber
      * @param longRetries whether a message that it rejects gets the long retries
+     * @param setAside whether those end before the name is full
      */
     public record Subscribe(
             SubscriptionSpec spec,
@@ -50,7 +51,8 @@ public final class TopicForms {
             boolean acks,
             boolean continues,
             boolean yields,
-            boolean longRetries) {}
+            boolean longRetries,
+            boolean setAside) {}
 
     /**
      * The report that the listener of a durable name has handled all messages up to a mark.
@@ -107,7 +109,7 @@ public final class TopicForms {
                     Form.builder(Subscribe.class)
                             .inline("spec", SPEC)
                             .preset("tag", "")
-                            .omitPreset("acks", "continues", "yields", "longRetries")
+                            .omitPreset("acks", "continues", "yields", "longRetries", "setAside")
                             .build(),
                     Form.builder(Subscribed.class).omitPreset("truncated").build());
 

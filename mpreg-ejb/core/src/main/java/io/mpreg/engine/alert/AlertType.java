@@ -218,15 +218,15 @@ public enum AlertType {
             600,
             "Workflow '{subject}' has needed an operator for {value}; 'mpreg workflow info' says why, and what to do"),
     /**
-     * The time since a saga has ended with a step that may have had its effect. The alert lasts an
-     * hour, for at most 20 steps.
+     * The time since a workflow has ended with a step that may have had its effect. The alert lasts
+     * an hour, for at most 20 steps.
      */
     STEP_UNKNOWN(
             "step",
             Unit.SECONDS,
             1,
             600,
-            "Step '{subject}' may have had its effect, but its saga ended {value} ago without undoing it"),
+            "Step '{subject}' may have had its effect, but its workflow ended {value} ago without undoing it"),
     /**
      * The open workflows with a step that the deployed functions do not fit, for at most 20 steps.
      */
@@ -276,7 +276,18 @@ public enum AlertType {
      * The time that a method, channel or bean of an application has been unregistered, paused or
      * ended.
      */
-    RECEIVER("receiver", Unit.SECONDS, 10, 300, "Receiver '{subject}' has not worked for {value}");
+    RECEIVER("receiver", Unit.SECONDS, 10, 300, "Receiver '{subject}' has not worked for {value}"),
+
+    /**
+     * A method that has lost MPREG's transaction while its application runs, so that it can repeat
+     * its work.
+     */
+    NO_TRANSACTION(
+            "receiver",
+            Unit.COUNT,
+            1,
+            AlertSettings.OFF,
+            "Receiver '{subject}' runs without its transaction and inbox");
 
     /** The unit of a value and its thresholds. */
     public enum Unit {

@@ -162,7 +162,8 @@ public final class ApplicationReports {
                 Comparator.comparing(
                                 (Listed one) ->
                                         one.receiver.state() != ReceiverReport.State.RUNNING)
-                        .thenComparingLong(one -> one.receiver.troubleMs());
+                        .thenComparingLong(one -> one.receiver.troubleMs())
+                        .thenComparing(one -> !one.receiver.reason().isEmpty());
         for (Listed one : receivers()) {
             worst.merge(
                     List.of(one.application, one.receiver.name()),
@@ -342,13 +343,16 @@ public final class ApplicationReports {
         }
         for (Listed one : worstReceivers()) {
             ReceiverReport receiver = one.receiver;
+            String subject = one.application + "/" + receiver.name();
             if (receiver.state() != ReceiverReport.State.RUNNING) {
                 String state = receiver.state().name().toLowerCase(Locale.ROOT);
                 readings.add(
                         AlertType.RECEIVER,
-                        one.application + "/" + receiver.name(),
+                        subject,
                         receiver.troubleMs() / 1e3,
                         state + ": " + receiver.reason());
+            } else if (!receiver.reason().isEmpty()) {
+                readings.add(AlertType.NO_TRANSACTION, subject, 1, receiver.reason());
             }
         }
         for (Current one : worst()) {

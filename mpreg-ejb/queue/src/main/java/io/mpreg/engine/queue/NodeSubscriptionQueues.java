@@ -196,13 +196,13 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
             String queue,
             String id,
             ConsumerSharing sharing,
-            boolean longRetries,
+            Retries retries,
             DeliverySink<NodeDelivery> sink) {
         LocalConsumer.Client seated =
                 new LocalConsumer.Client(
                                 context, new Completions(context.callbacks(), shared.batches))
-                        .at(new Seat("", 0, 0, sharing))
-                        .retrying(longRetries);
+                        .at(new Seat("", 0, 0, sharing, retries == Retries.LONG_UNTIL_FULL))
+                        .retrying(retries != Retries.ORDINARY);
         // A subscriber that does not share its subscription must not start before the queue's owner
         // has admitted it, so it attaches as exclusive. Every consumer first waits a limited time
         // for an owner, unless the owner is known to be away. If none has admitted it by then, an

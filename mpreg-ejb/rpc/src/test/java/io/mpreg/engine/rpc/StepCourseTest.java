@@ -30,6 +30,7 @@ import io.mpreg.wire.rpc.StepTry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -178,17 +179,34 @@ class StepCourseTest {
         assertThat(ran).containsExactly("reserve", "pay", "reserve.undo");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.5,true", "0.5,false", "0.4,true", "0.4,false"})
+    void aRefusalAfterATryInDoubtNamesItsStep(String release, boolean saga) {
+        edition = release;
+        pay = throwing(new SocketTimeoutException());
+        start(saga ? RESERVE : MAIL, PAY.retry(Retry.attempts(2)));
+        pay = throwing(new MpregRefusalException("NO_FUNDS", "no funds"));
+        pass(200);
+
+        RpcResult result = ended(saga ? WorkflowState.COMPENSATED : WorkflowState.FAILED);
+        assertThat(result.stepsUnknown()).containsExactly("pay");
+        assertThat(result.outcomes().get("pay").error().orElseThrow().refusal()).isTrue();
+        assertThat(now(rpc().reportAsync("r")).orElseThrow().status().reason())
+                .contains("an earlier try was in doubt");
+        crash();
+        assertThat(fixture.engine.unknownSteps()).containsExactly("r:pay");
+    }
+
     @Test
     void aRefusalUndoesAndTheResultNamesWhatStaysDone() {
-        start(RESERVE, MAIL, PAY);
         pay = throwing(new MpregRefusalException("NO_FUNDS", "no funds"));
-        pass(2);
+        start(RESERVE, MAIL, PAY);
         RpcResult result = ended(WorkflowState.COMPENSATED);
         assertThat(result.stepsUnknown()).isEmpty();
         assertThat(ResultForm.withState(result)).containsEntry("stepsDone", List.of("mail"));
         assertThat(now(rpc().reportAsync("r")).orElseThrow().status().reason())
-                .endsWith(
-                        "no funds; this refusal also answers for an earlier try that was in doubt");
+                .endsWith("no funds");
+        assertThat(fixture.engine.unknownSteps()).isEmpty();
     }
 
     @Test

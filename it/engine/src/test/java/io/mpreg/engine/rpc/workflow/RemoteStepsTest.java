@@ -12,6 +12,7 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.workflow.Retry;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.node.ThreadedNode;
+import io.mpreg.wire.rpc.DeferringHandler;
 import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.ReportedFailure;
 import io.mpreg.wire.rpc.StepHandler;
@@ -20,6 +21,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The terms of steps and the inquiries for a provider behind a connection. */
 @Tag("slow")
@@ -106,6 +112,44 @@ class RemoteStepsTest {
                         StepTry.inquiry(run));
         assertThat(tries.get(0).maxValueBytes()).isPositive();
         assertThat(step().error().orElseThrow()).contains("stored");
+    }
+
+    /** A function whose steps wait until the test lets them begin. */
+    private final class Deferring implements StepHandler, DeferringHandler {
+        final CompletableFuture<String> turn = new CompletableFuture<>();
+        final AtomicInteger asked = new AtomicInteger();
+
+        @Override
+        public Optional<CompletionStage<?>> defer(RpcContext context, Optional<StepTry> terms) {
+            return terms.map(any -> asked.incrementAndGet()).map(any -> turn);
+        }
+
+        @Override
+        public Object step(RpcContext context, StepTry terms) {
+            return calls.incrementAndGet();
+        }
+
+        @Override
+        public Object invoke(RpcContext context) {
+            return "called";
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeferredStepBeginsAfterItsTurnAndIsNotAskedAgain(boolean bridged) {
+        Deferring function = new Deferring();
+        (bridged ? node.bridged : node.direct).rpc().register(FunctionSpec.named("pay"), function);
+        starter.submit(RpcRequest.of(Command.of("pay", "pay")).requestId("claim"));
+        await().until(() -> function.asked.get() == 1);
+
+        assertThat(starter.call("pay").as(String.class)).isEqualTo("called");
+        assertThat(calls).hasValue(0);
+        function.turn.complete("");
+
+        await().until(() -> starter.result("claim").isPresent());
+        assertThat(calls).hasValue(1);
+        assertThat(function.asked).hasValue(1);
     }
 
     @Test

@@ -34,6 +34,7 @@ import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.rpc.CallScope;
+import io.mpreg.wire.rpc.DeferringHandler;
 import io.mpreg.wire.rpc.ReportedFailure;
 import io.mpreg.wire.rpc.StepHandler;
 import io.mpreg.wire.rpc.StepTry;
@@ -47,6 +48,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,11 +102,41 @@ final class FunctionCalls {
 
     /** Returns the handler to register. In an older edition, a step is a call like any other. */
     FunctionHandler handler() {
-        FunctionHandler calls = context -> invoke(context, Optional.empty());
-        return edition.has(EditionOption.DURABLE_TRANSACTIONS)
+        return retries
+                        || edition.has(EditionOption.DURABLE_TRANSACTIONS)
                         || method.asStep().touches().isPresent()
-                ? StepHandler.of(calls, terms -> context -> invoke(context, Optional.of(terms)))
-                : calls;
+                ? new HandlerOfSteps()
+                : new Handler();
+    }
+
+    private final class HandlerOfSteps extends Handler implements StepHandler {
+        @Override
+        public @Nullable Object step(RpcContext context, StepTry terms) throws Exception {
+            return FunctionCalls.this.invoke(context, Optional.of(terms));
+        }
+    }
+
+    private class Handler implements FunctionHandler, DeferringHandler {
+        @Override
+        public @Nullable Object invoke(RpcContext context) throws Exception {
+            return FunctionCalls.this.invoke(context, Optional.empty());
+        }
+
+        @Override
+        public Optional<CompletionStage<?>> defer(RpcContext context, Optional<StepTry> terms) {
+            ConsumerTransaction transaction = method.transaction();
+            boolean ofMessage = TriggeredCalls.isId(context.requestId(), name);
+            if (running.isStarting() || running.isStopping() || (!ofMessage && terms.isEmpty())) {
+                return Optional.empty();
+            }
+            BooleanSupplier givesUp =
+                    () -> running.isStopping() || transaction.obstacle().isPresent();
+            return (ofMessage ? transaction.lineUp() : steps.lineUp())
+                    .map(
+                            turn ->
+                                    new PoolWait(turn, node.application().threads(), givesUp)
+                                            .begin(context));
+        }
     }
 
     private @Nullable Object invoke(RpcContext context, Optional<StepTry> terms) throws Exception {

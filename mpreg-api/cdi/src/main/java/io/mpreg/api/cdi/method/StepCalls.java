@@ -13,6 +13,7 @@ import io.mpreg.api.cdi.outbox.StepKey;
 import io.mpreg.api.cdi.outbox.StepOutcome;
 import io.mpreg.api.cdi.transaction.InboxShare;
 import io.mpreg.api.cdi.transaction.StepTransaction;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.MpregTouches;
 import io.mpreg.api.rpc.RpcContext;
@@ -21,7 +22,10 @@ import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.ReportedFailure;
 import io.mpreg.wire.rpc.StepTry;
+import io.mpreg.wire.rpc.ThrownFailures;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
@@ -60,6 +64,11 @@ final class StepCalls {
         this.busy = new BusyLocks(member, application.threads()::millis);
     }
 
+    /** Lines a try up for its place in the pool; empty if there is one. */
+    Optional<InboxShare.Turn> lineUp() {
+        return transaction.lineUp();
+    }
+
     /** Handles a try, within the context of the bean. */
     @Nullable Object run(
             RpcContext context,
@@ -73,6 +82,11 @@ final class StepCalls {
                             + DefinitionErrors.name(member)
                             + " has no effect, because its steps have no rows; they need edition 0.5, mpreg.client.outbox, and a method that stays in MPREG's transaction");
         }
+        boolean asks =
+                terms.isInquiry()
+                        || (terms.settles()
+                                && hasNoUnknownEffect()
+                                && application.settings().edition().has(EditionOption.ROW_SETTLES));
         try (FreeWait wait = new FreeWait(context, application.threads())) {
             LockedCalls.Locked work =
                     release -> {
@@ -85,14 +99,33 @@ final class StepCalls {
                                 context,
                                 wait,
                                 () ->
-                                        terms.isInquiry()
+                                        asks
                                                 ? inquire(context, terms, handBack)
                                                 : call(context, terms, handBack, method));
                     };
-            return terms.isInquiry() || leavesThread
+            return asks || leavesThread
                     ? work.call(() -> {})
                     : busy.during(() -> declared.locks().ahead(member, arguments, work));
+        } catch (Exception e) {
+            throw hasNoUnknownEffect() ? conclusive(e) : e;
         }
+    }
+
+    /** Returns whether a try that has left no row has had no effect. */
+    private boolean hasNoUnknownEffect() {
+        return touches(MpregTouches.Scope.NOTHING)
+                || (touches(MpregTouches.Scope.DATABASE) && transaction.keepsRows());
+    }
+
+    /** Lets a refusal say that it holds for the earlier tries too. */
+    private static Exception conclusive(Exception thrown) {
+        FunctionFailure failure = ThrownFailures.of(thrown);
+        if (failure.kind() != FunctionFailure.Kind.REFUSAL) {
+            return thrown;
+        }
+        List<String> types = new ArrayList<>(failure.types());
+        types.add(Math.min(1, types.size()), StepTry.NOT_DONE);
+        return new ReportedFailure(new FunctionFailure(failure.kind(), failure.message(), types));
     }
 
     @SuppressWarnings("try") // the place only needs closing

@@ -20,6 +20,7 @@ import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.DistantConsumer;
 import io.mpreg.api.spi.RootCause;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.client.Receiver;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.transaction.RepeatIds;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
@@ -37,6 +38,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The transaction that MPREG begins around each call of one consumer method, or of another durable
@@ -58,7 +60,11 @@ public final class ConsumerTransaction {
     private final InboxShare.Calls calls = new InboxShare.Calls();
     private final AtomicBoolean limitIsKnown = new AtomicBoolean();
     private final AtomicBoolean plainIsKnown = new AtomicBoolean();
+
+    /** Changes after the deployment only without {@link EditionOption#KEEP_TRANSACTION}. */
     private volatile Optional<String> apart;
+
+    private volatile @Nullable Receiver receiver;
 
     public ConsumerTransaction(
             ApplicationTransactions transactions,
@@ -85,15 +91,20 @@ public final class ConsumerTransaction {
     boolean isJoining() {
         if ((kind == DurableKind.FUNCTION || kind == DurableKind.SUBSCRIBER)
                 && chosen.isEmpty()
-                && !transactions
-                        .application()
-                        .settings()
-                        .edition()
-                        .has(EditionOption.DURABLE_TRANSACTIONS)) {
+                && !has(EditionOption.DURABLE_TRANSACTIONS)) {
             return false;
         }
         return (chosen.isPresent() ? chosen : transactions.mode()).orElse(null)
                 == TransactionMode.JOIN;
+    }
+
+    boolean has(EditionOption option) {
+        return transactions.application().settings().edition().has(option);
+    }
+
+    /** Takes the receiver that shows the method's state. */
+    public void shownAs(Receiver shown) {
+        receiver = shown;
     }
 
     Optional<String> describeApart() {
@@ -132,8 +143,17 @@ public final class ConsumerTransaction {
         return awaitPlace(calls, concurrency, stopping);
     }
 
+    /** Lines a call up for {@link #awaitPlace}; empty if that would not wait. */
+    public Optional<InboxShare.Turn> lineUp() {
+        return lineUp(calls);
+    }
+
+    Optional<InboxShare.Turn> lineUp(InboxShare.Calls of) {
+        return pool().flatMap(pool -> InboxShare.of(pool.identity()).lineUp(of, pool.size()));
+    }
+
     InboxShare.Place awaitPlace(InboxShare.Calls of, int concurrency, BooleanSupplier stopping) {
-        ConnectionPool pool = isJoining() && apart.isEmpty() ? pool().orElse(null) : null;
+        ConnectionPool pool = pool().orElse(null);
         if (pool == null) {
             return InboxShare.Place.NONE;
         }
@@ -160,6 +180,9 @@ public final class ConsumerTransaction {
     }
 
     private Optional<ConnectionPool> pool() {
+        if (!isJoining() || apart.isPresent()) {
+            return Optional.empty();
+        }
         Object source = transactions.outbox().flatMap(JdbcOutbox::dataSource).orElse(null);
         try {
             return source == null ? Optional.empty() : ConnectionPool.of(source);
@@ -474,13 +497,27 @@ public final class ConsumerTransaction {
             return called.get();
         } catch (Exception e) {
             if (called.get()) {
-                if (!Jta.isNesting(e)) {
+                if (!Jta.isNesting(e) || has(EditionOption.KEEP_TRANSACTION)) {
                     throw e;
                 }
-                apart = Optional.of("its own UserTransaction");
-                LOG.log(System.Logger.Level.WARNING, LogText.message(RootCause.describe(e)));
+                leaveTransaction(e);
             }
             throw new MethodNotCalledException(e, member);
+        }
+    }
+
+    private void leaveTransaction(Exception nesting) {
+        apart = Optional.of("its own UserTransaction");
+        LOG.log(
+                System.Logger.Level.WARNING,
+                LogText.message(RootCause.describe(nesting))
+                        + ". Until the application stops, the method now runs without that transaction");
+        Receiver shown = receiver;
+        if (shown != null) {
+            shown.lostTransaction(
+                    "a bean that it calls has begun a UserTransaction, so a redelivery can repeat its work until the application restarts. Let that bean use @Transactional, and set "
+                            + EditionOption.KEEP_TRANSACTION.key()
+                            + "=true; or declare the method with @MpregTransactions(IGNORE)");
         }
     }
 

@@ -1,14 +1,22 @@
 package io.mpreg.api.cdi.transaction;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a connection pool that consumers with an inbox may hold. Each of their calls has a
@@ -25,6 +33,9 @@ public final class InboxShare {
 
     /** The time after which a waiting call looks whether its application stops. */
     private static final long POLL_MS = 250;
+
+    /** The time for which a place is kept for a call. That may wait for its lock first. */
+    private static final long RESERVATION_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final Map<Object, InboxShare> BY_POOL = new WeakHashMap<>();
 
@@ -56,27 +67,59 @@ public final class InboxShare {
         }
     }
 
-    private static final class Waiter {
-        final Calls method;
-        final CountDownLatch admitted = new CountDownLatch(1);
+    /** A call that waits for a place. */
+    public final class Turn {
+        private final Calls method;
+        private final CompletableFuture<@Nullable Void> over = new CompletableFuture<>();
 
-        Waiter(Calls method) {
+        /** True if its thread waits, and takes the place at once. */
+        private final boolean blocks;
+
+        // Guarded by the share.
+        private boolean admitted;
+        private long admittedAt;
+
+        private Turn(Calls method, boolean blocks) {
             this.method = method;
+            this.blocks = blocks;
+        }
+
+        /** Completes when a place is reserved for a call of its method, or it has given up. */
+        public CompletionStage<@Nullable Void> over() {
+            return over;
+        }
+
+        /** Returns whether it still waits, after the places that nobody has come for are freed. */
+        public boolean isAwaited() {
+            admit();
+            return !over.isDone();
+        }
+
+        public void giveUp() {
+            over.complete(null);
         }
     }
 
+    private final LongSupplier nanos;
+
     // Guarded by this.
-    private final Deque<Waiter> waiting = new ArrayDeque<>();
+    private final Deque<Turn> waiting = new ArrayDeque<>();
+
+    /** The places that are kept for calls on their way to a thread, the oldest first. */
+    private final Deque<Turn> reserved = new ArrayDeque<>();
+
     private int poolSize;
     private int taken;
     private int takenBySteps;
 
-    InboxShare() {}
+    InboxShare(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
 
     /** Returns the share of a pool. */
     static InboxShare of(Object pool) {
         synchronized (BY_POOL) {
-            return BY_POOL.computeIfAbsent(pool, any -> new InboxShare());
+            return BY_POOL.computeIfAbsent(pool, any -> new InboxShare(System::nanoTime));
         }
     }
 
@@ -87,55 +130,110 @@ public final class InboxShare {
      * @param stopping ends the wait without a place, for a call that will not begin
      */
     Place await(Calls method, int size, BooleanSupplier stopping) {
-        Waiter waiter = new Waiter(method);
+        Turn turn = new Turn(method, true);
         synchronized (this) {
             poolSize = size;
-            waiting.add(waiter);
-            admit();
+            if (claimReserved(method)) {
+                return () -> leave(method);
+            }
+            waiting.add(turn);
         }
         boolean interrupted = false;
-        while (waiter.admitted.getCount() > 0 && !stopping.getAsBoolean()) {
+        while (turn.isAwaited() && !stopping.getAsBoolean()) {
             try {
-                boolean unused = waiter.admitted.await(POLL_MS, TimeUnit.MILLISECONDS);
+                turn.over.get(POLL_MS, TimeUnit.MILLISECONDS);
             } catch (InterruptedException e) {
                 interrupted = true;
+            } catch (TimeoutException | ExecutionException stillWaiting) {
+                // The loop looks again.
             }
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
         synchronized (this) {
-            return waiter.admitted.getCount() > 0 && waiting.remove(waiter)
-                    ? Place.NONE
-                    : () -> leave(method);
+            if (!turn.admitted) {
+                waiting.remove(turn);
+                return Place.NONE;
+            }
         }
+        return () -> leave(method);
     }
 
-    private synchronized void leave(Calls method) {
-        taken--;
-        takenBySteps -= method.ofSteps ? 1 : 0;
-        method.running.decrementAndGet();
+    /**
+     * Lines a call up without its thread, unless there is room now. In both cases it then takes its
+     * place with {@link #await}.
+     */
+    synchronized Optional<Turn> lineUp(Calls method, int size) {
+        poolSize = size;
+        if (hasRoom(method)) {
+            return Optional.empty();
+        }
+        Turn turn = new Turn(method, false);
+        waiting.add(turn);
+        return Optional.of(turn);
+    }
+
+    private boolean claimReserved(Calls method) {
+        for (Iterator<Turn> all = reserved.iterator(); all.hasNext(); ) {
+            if (all.next().method.equals(method)) {
+                all.remove();
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void leave(Calls method) {
+        synchronized (this) {
+            count(method, -1);
+        }
         admit();
+    }
+
+    private void count(Calls method, int change) {
+        taken += change;
+        takenBySteps += method.ofSteps ? change : 0;
+        method.running.addAndGet(change);
     }
 
     private boolean hasRoom(Calls method) {
         boolean first = method.running.get() == 0;
+        if (taken >= Math.max(1, poolSize * 3 / 4)) {
+            return false;
+        }
         return method.ofSteps
                 ? takenBySteps < method.limit(poolSize) || (first && takenBySteps < poolSize / 2)
                 : first || taken < method.limit(poolSize) || taken - takenBySteps < poolSize / 4;
     }
 
     private void admit() {
-        int forFirstCalls = Math.max(1, poolSize * 3 / 4);
-        for (Iterator<Waiter> all = waiting.iterator(); all.hasNext() && taken < forFirstCalls; ) {
-            Waiter next = all.next();
-            if (hasRoom(next.method)) {
-                all.remove();
-                taken++;
-                takenBySteps += next.method.ofSteps ? 1 : 0;
-                next.method.running.incrementAndGet();
-                next.admitted.countDown();
+        List<Turn> served = new ArrayList<>(0);
+        synchronized (this) {
+            while (!reserved.isEmpty()
+                    && nanos.getAsLong() - reserved.element().admittedAt > RESERVATION_NANOS) {
+                count(reserved.remove().method, -1);
             }
+            for (Iterator<Turn> all = waiting.iterator(); all.hasNext(); ) {
+                Turn next = all.next();
+                if (next.over.isDone()) {
+                    all.remove();
+                } else if (hasRoom(next.method)) {
+                    all.remove();
+                    grant(next);
+                    served.add(next);
+                }
+            }
+        }
+        served.forEach(turn -> turn.over.complete(null));
+    }
+
+    private void grant(Turn turn) {
+        count(turn.method, 1);
+        turn.admitted = true;
+        if (!turn.blocks) {
+            turn.admittedAt = nanos.getAsLong();
+            reserved.add(turn);
         }
     }
 }

@@ -49,16 +49,16 @@ public final class StepTransaction {
 
     /** Returns whether the method is to be called through {@link #run}. */
     public boolean applies() {
-        return transactions
-                        .application()
-                        .settings()
-                        .edition()
-                        .has(EditionOption.DURABLE_TRANSACTIONS)
-                && around.applies();
+        return around.has(EditionOption.DURABLE_TRANSACTIONS) && around.applies();
     }
 
     public boolean keepsRows() {
         return applies() && transactions.outbox().isPresent();
+    }
+
+    /** Lines a call up for {@link #awaitPlace}; empty if that would not wait. */
+    public Optional<InboxShare.Turn> lineUp() {
+        return applies() ? around.lineUp(calls) : Optional.empty();
     }
 
     /** Waits until the steps' share of the connection pool has room. */

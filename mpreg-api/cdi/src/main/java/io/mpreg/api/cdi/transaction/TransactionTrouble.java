@@ -37,7 +37,7 @@ enum TransactionTrouble {
             ""),
     NESTED(
             "forbids UserTransaction.begin; declare the method with @MpregTransactions(IGNORE)",
-            "Until the application stops, the method now runs without that transaction"),
+            "A bean with @Transactional joins that transaction instead, and one that is called from a NOT_SUPPORTED bean can begin its own"),
     CONNECTION_CONTROL(
             "forbids a commit or rollback by JDBC; remove that call, or use @MpregTransactions(IGNORE)",
             "The same holds for setAutoCommit, and for a resource-local EntityManager on a JTA data source"),

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,7 +17,8 @@ class InboxShareTest {
 
     private static final int POOL = 8;
 
-    private final InboxShare share = new InboxShare();
+    private final AtomicLong nanos = new AtomicLong();
+    private final InboxShare share = new InboxShare(nanos::get);
 
     /** Takes places for a method until it would have to wait. */
     private List<InboxShare.Place> takeAll(InboxShare.Calls method) {
@@ -81,6 +83,38 @@ class InboxShareTest {
         takeAll(step).forEach(InboxShare.Place::close);
 
         assertThat(takeAll(step)).hasSize(2);
+    }
+
+    @Test
+    void callsWithoutAThreadGetTheFreedPlacesInTheirOrder() {
+        InboxShare.Calls step = new InboxShare.Calls(true);
+        assertThat(share.lineUp(step, POOL)).isEmpty();
+        List<InboxShare.Place> places = takeAll(step);
+        List<InboxShare.Turn> turns =
+                Stream.generate(() -> share.lineUp(step, POOL).orElseThrow()).limit(4).toList();
+
+        turns.get(0).giveUp();
+        places.get(0).close();
+
+        assertThat(turns).map(InboxShare.Turn::isAwaited).containsExactly(false, false, true, true);
+        assertThat(share.lineUp(step, POOL)).as("a later call").isPresent();
+        assertThat(takeAll(step)).hasSize(1);
+    }
+
+    @Test
+    void aPlaceThatItsCallDoesNotTakeGoesToTheNext() {
+        InboxShare.Calls step = new InboxShare.Calls(true);
+        List<InboxShare.Place> places = takeAll(step);
+        InboxShare.Turn waitsForItsLock = share.lineUp(step, POOL).orElseThrow();
+        InboxShare.Turn next = share.lineUp(step, POOL).orElseThrow();
+        places.get(0).close();
+        assertThat(waitsForItsLock.isAwaited()).isFalse();
+        assertThat(next.isAwaited()).isTrue();
+
+        nanos.addAndGet(1_000_000_000);
+
+        assertThat(next.isAwaited()).isFalse();
+        assertThat(takeAll(step)).hasSize(1);
     }
 
     @Test

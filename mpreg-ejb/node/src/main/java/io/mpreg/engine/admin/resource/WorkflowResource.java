@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.Advice;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.StopCause;
 import io.mpreg.api.workflow.WorkflowInfo;
@@ -23,6 +24,7 @@ import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.rpc.SignalShorthand;
 import io.mpreg.wire.rpc.WorkflowForms;
+import io.mpreg.wire.rpc.WorkflowOptions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -112,6 +114,10 @@ final class WorkflowResource {
 
     static Row submit(Inquiry in) {
         Row request = fields(IdempotencyKey.as("requestId", in));
+        if (!request.containsKey(WorkflowOptions.UNDO_ON_PURPOSE)) {
+            Advice.warn(
+                    "a workflow is started over HTTP without undoOnPurpose, so the first failure of a step ends or undoes it; send true for the retries of edition 0.5, or false to keep that");
+        }
         // The reader of a call takes the commands as text, as they come in a frame.
         request.computeIfPresent("commands", (name, tree) -> new RawJson(Json.write(tree)));
         return in.about(request)

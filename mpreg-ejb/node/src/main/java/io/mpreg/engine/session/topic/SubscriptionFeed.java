@@ -42,6 +42,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
     private final boolean continues;
     private final boolean yields;
     private final boolean longRetries;
+    private final boolean setAside;
 
     /** Null if the client acknowledges by itself, or there is nothing to acknowledge. */
     private final @Nullable ReadProofs proofs;
@@ -83,6 +84,7 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         this.persistent = request.spec().persistent();
         this.continues = request.continues() || !request.acks();
         this.longRetries = request.longRetries();
+        this.setAside = request.setAside();
         this.proofs = proofs;
         this.yields = request.yields();
         this.averageBytes = session.host().settings().windowBytes() / INITIAL_WINDOW;
@@ -231,6 +233,11 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
     @Override
     public boolean retries() {
         return longRetries;
+    }
+
+    @Override
+    public boolean setsAside() {
+        return setAside;
     }
 
     @Override

@@ -149,6 +149,9 @@ public final class TopicOperations {
                     "longRetries",
                     "only a persistent name repeats a rejected message; set persistent and acks");
         }
+        if (request.setAside() && !request.longRetries()) {
+            throw MpregRequestException.field("setAside", "it ends long retries; set longRetries");
+        }
         String id = request.spec().id().orElseGet(() -> session.host().ulids().next().toString());
         SubscriptionFeed feed =
                 new SubscriptionFeed(

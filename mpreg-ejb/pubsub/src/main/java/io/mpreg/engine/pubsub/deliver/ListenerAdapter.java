@@ -414,6 +414,13 @@ public final class ListenerAdapter {
                 : batched.retries();
     }
 
+    /** Returns whether such a message leaves the name before that is full. */
+    public boolean setsAside() {
+        return batched == null
+                ? context.codec().edition().has(EditionOption.SET_ASIDE)
+                : batched.setsAside();
+    }
+
     public Rejection rejection(Throwable failure) {
         return Rejection.of(listener, failure);
     }

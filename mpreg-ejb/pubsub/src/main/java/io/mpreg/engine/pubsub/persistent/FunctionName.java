@@ -18,6 +18,7 @@ import io.mpreg.engine.queue.spi.SubscriptionLimits;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues.Retries;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
@@ -155,7 +156,7 @@ record FunctionName(
                 name.queue(),
                 id,
                 ConsumerSharing.SHARED,
-                longRetries,
+                Retries.of(longRetries, false),
                 delivery -> pass(delivery, listener));
     }
 

@@ -17,6 +17,7 @@ import io.mpreg.engine.queue.spi.client.DeliverySink;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues.Retries;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.text.LogText;
@@ -207,7 +208,7 @@ final class InternalName implements TopicCollector {
         }
         Feed feed = new Feed();
         NodeConsumer attached =
-                queues.attach(queue, name.name(), ConsumerSharing.SOLE, false, feed);
+                queues.attach(queue, name.name(), ConsumerSharing.SOLE, Retries.ORDINARY, feed);
         consumer = attached;
         feed.from.complete(attached);
         attached.ended().whenComplete((none, failure) -> ended(attached, failure));

@@ -15,6 +15,7 @@ import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues.Retries;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.wire.queue.UnreadablePayload;
 import io.mpreg.wire.topic.Rejection;
@@ -93,15 +94,14 @@ final class NameFeed implements CooperativeTask {
         this.listener = request.listener();
         this.terms = request.terms();
         this.lock = new SubscriberLock(shared.platform.clock());
-        this.consumer =
-                queues.attach(
-                        queue,
-                        request.listener().id(),
-                        tenancy,
-                        request.listener().retries(),
-                        this::received);
+        this.consumer = attach(queue, request.listener());
         directory.add(this);
         consumer.ended().whenComplete((none, failure) -> consumerEnded(failure));
+    }
+
+    private NodeConsumer attach(String at, ListenerAdapter to) {
+        return queues.attach(
+                at, to.id(), tenancy, Retries.of(to.retries(), to.setsAside()), this::received);
     }
 
     private void consumerEnded(@Nullable Throwable failure) {
@@ -118,7 +118,7 @@ final class NameFeed implements CooperativeTask {
         if (to == null) {
             return;
         }
-        NodeConsumer next = queues.attach(other, to.id(), tenancy, to.retries(), this::received);
+        NodeConsumer next = attach(other, to);
         boolean moves;
         synchronized (lock) {
             moves = !released;

@@ -45,6 +45,11 @@ public interface BatchedListener extends MessageListener<Payload> {
         return false;
     }
 
+    /** Returns whether those end before the name is full. */
+    default boolean setsAside() {
+        return false;
+    }
+
     /** Returns whether the client can still be heard. */
     default boolean isConnected() {
         return true;

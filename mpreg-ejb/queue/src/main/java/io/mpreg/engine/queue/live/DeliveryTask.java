@@ -14,6 +14,7 @@ import io.mpreg.engine.queue.spi.client.DeliverySink;
 import io.mpreg.engine.queue.state.Candidate;
 import io.mpreg.engine.queue.state.Candidate.Verdict;
 import io.mpreg.engine.queue.state.Copy;
+import io.mpreg.engine.queue.state.Crashes;
 import io.mpreg.engine.queue.state.Dispatcher;
 import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.time.Deadlines;
@@ -140,7 +141,7 @@ final class DeliveryTask implements CooperativeTask {
             ahead.read(batch, count);
             for (int i = 0; i < count; i++) {
                 LocalDelivery delivery = batch[i];
-                CompletableFuture<?> wait = delivery.isWatched() ? admit(delivery) : null;
+                CompletableFuture<?> wait = delivery.isWatched() ? admit(i, count) : null;
                 if (wait != null) {
                     deferred = count - i;
                     System.arraycopy(batch, i, batch, 0, deferred);
@@ -164,15 +165,23 @@ final class DeliveryTask implements CooperativeTask {
      * SuspectTurns). The wait for the write is limited, so that a full disk does not stop the
      * deliveries.
      */
-    private @Nullable CompletableFuture<?> admit(LocalDelivery delivery) {
+    private @Nullable CompletableFuture<?> admit(int index, int count) {
         WriteResult stored = new WriteResult();
-        if (!live.call(stored, s -> s.crashes().admit(delivery, live.shared().suspects))) {
+        if (!live.call(stored, s -> admit(s.crashes(), index, count))) {
             return live.shared().workers.pause(Scheduler.POLL);
         }
         live.shared().store.drive();
         return stored.isDone()
                 ? null
                 : CompletableFuture.anyOf(stored, live.shared().workers.pause(MAX_WRITE_WAIT));
+    }
+
+    private boolean admit(Crashes crashes, int index, int count) {
+        boolean admitted = crashes.admit(batch[index], live.shared().suspects);
+        for (int i = index + 1; admitted && consumer.options().pulls() && i < count; i++) {
+            crashes.admitAlong(batch[i], live.shared().suspects);
+        }
+        return admitted;
     }
 
     /** Shows the selector the next messages, and returns their number. */

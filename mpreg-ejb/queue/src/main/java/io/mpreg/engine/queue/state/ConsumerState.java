@@ -38,14 +38,16 @@ public abstract class ConsumerState {
      * @param key the consumer's identity in the cluster; empty if it cannot follow its queue
      * @param rank its seniority at the last owner, the lowest first; 0 if none has accepted it yet
      * @param heldMillis the time since an owner first accepted it
+     * @param setsAside whether a message that it keeps rejecting leaves a name before that is full
      */
-    public record Seat(String key, long rank, long heldMillis, ConsumerSharing sharing) {
+    public record Seat(
+            String key, long rank, long heldMillis, ConsumerSharing sharing, boolean setsAside) {
         /** The seat of a consumer that cannot follow its queue. */
         public static final Seat NONE = new Seat("", 0, 0);
 
         /** Creates a seat at an ordinary queue. */
         public Seat(String key, long rank, long heldMillis) {
-            this(key, rank, heldMillis, ConsumerSharing.ORDINARY);
+            this(key, rank, heldMillis, ConsumerSharing.ORDINARY, false);
         }
     }
 
@@ -105,6 +107,7 @@ public abstract class ConsumerState {
     // identifies it in the cluster. The rank is its seniority: the lowest attached first.
     String key = "";
     ConsumerSharing sharing = ConsumerSharing.ORDINARY;
+    boolean setsAside;
     long rank;
 
     /** The monotonic time since which the consumer is attached, here or at earlier owners. */
@@ -165,6 +168,7 @@ public abstract class ConsumerState {
     final void take(Seat seat) {
         key = seat.key();
         sharing = seat.sharing();
+        setsAside = seat.setsAside();
         if (sharing != ConsumerSharing.ORDINARY) {
             limit = 0;
             bytesLeft = Math.min(bytesLeft, MAX_SUBSCRIBER_BYTES);

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.engine.queue.state.DeliveryState.Watch;
 import io.mpreg.engine.topic.QueueKind;
 import java.util.Comparator;
@@ -15,7 +16,8 @@ import java.util.List;
  * failover.
  *
  * <p>Innocent messages are in flight together with the culprit. So from {@link #SUSPECT} on, a
- * crash counts only for a delivery that has had its turn in the {@link SuspectTurns}.
+ * crash counts only for a delivery that has had its turn in the {@link SuspectTurns}. A pull
+ * consumer works on all deliveries of a take at once, so a take ends with its first suspect.
  */
 public final class Crashes {
 
@@ -40,6 +42,14 @@ public final class Crashes {
         this.applies = QueueKind.of(queue).isConsumed();
     }
 
+    static boolean isSuspect(Copy copy) {
+        return copy.crashes() >= SUSPECT;
+    }
+
+    private static int window(ConsumerState consumer) {
+        return consumer.options.pulls() ? PullConsumer.MAX_TAKE : WINDOW;
+    }
+
     void delivered(DeliveryState delivery) {
         Copy copy = delivery.copy();
         ConsumerGroup group = delivery.consumer().group;
@@ -47,7 +57,7 @@ public final class Crashes {
                 && (copy.crashes() > 0
                         || (copy.is(Copy.SEEN)
                                 && deliveries.takenOver
-                                && group.watched < WINDOW))) {
+                                && group.watched < window(delivery.consumer())))) {
             group.watched++;
             delivery.watch = Watch.DUE;
         }
@@ -80,6 +90,13 @@ public final class Crashes {
         return true;
     }
 
+    /** Prepares a later delivery of the same take in this step, unless it needs a turn. */
+    public void admitAlong(DeliveryState delivery, SuspectTurns turns) {
+        if (delivery.isWatched() && !isSuspect(delivery.copy())) {
+            var unused = admit(delivery, turns);
+        }
+    }
+
     /** Counts the loss of a consumer, before its deliveries are taken back. */
     @SuppressWarnings("ReferenceEquality") // the same instance
     void lost(ConsumerState consumer) {
@@ -89,11 +106,11 @@ public final class Crashes {
                         .select(one -> applies && one.consumer() == consumer && one.handedAt() >= 0)
                         .stream()
                         .sorted(Comparator.comparingLong(DeliveryState::number))
-                        .limit(WINDOW)
+                        .limit(window(consumer))
                         .toList();
         for (DeliveryState delivery : oldest) {
             Copy copy = delivery.copy();
-            if (copy.crashes() < SUSPECT || delivery.watch == Watch.COUNTED) {
+            if (!isSuspect(copy) || delivery.watch == Watch.COUNTED) {
                 copy.crashes(copy.crashes() + 1);
                 bearer(copy).crashes(Math.max(bearer(copy).crashes(), copy.crashes()));
                 delivery.watch = Watch.COUNTED;

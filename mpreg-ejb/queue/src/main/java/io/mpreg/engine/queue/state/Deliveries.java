@@ -131,6 +131,19 @@ public final class Deliveries {
                         copies.notes.exception(copy)));
     }
 
+    /** Ends the retries of a message that keeps a persistent name from making room. */
+    void setBlockerAside() {
+        if (copies.subscription != null) {
+            copies.subscription
+                    .takeBlockerAside()
+                    .ifPresent(
+                            copy ->
+                                    endRetries(
+                                            copy,
+                                            "set aside, because the messages behind it were filling the name"));
+        }
+    }
+
     /**
      * Ends the long retries of a schedule's messages, because one with this id is due.
      *
@@ -308,6 +321,7 @@ public final class Deliveries {
             expire(copy, Event.DISCARD);
         } else if (wait > 0) {
             pause(copy, Event.BACK_OFF, wait);
+            setBlockerAside();
         } else {
             requeue(copy, Event.RETRY);
         }

@@ -180,6 +180,9 @@ public final class Dispatcher {
                 } else {
                     if (consumer.grant != null) {
                         consumer.grant.spend(copy.size);
+                        if (Crashes.isSuspect(copy)) {
+                            consumer.grant.exhaust();
+                        }
                     }
                     into[count++] = deliveries.deliver(copy, consumer);
                 }

@@ -91,6 +91,7 @@ public final class MessageIntake {
         StoredCopies stored =
                 addressees == null ? StoredCopies.FRESH : fanOut.stored(addressees, ref);
         add(ref, message.head(), size, since, message.content(), stored, false);
+        deliveries.setBlockerAside();
     }
 
     /**

@@ -28,6 +28,11 @@ final class OneShotCredit {
         left = bytesLeft > 0 ? left - 1 : 0;
     }
 
+    /** Makes the last delivery the last of its grant. */
+    void exhaust() {
+        left = 0;
+    }
+
     /** Makes an open grant end without a delivery if nothing waits for the consumer. */
     void drain() {
         draining = open;

@@ -237,6 +237,7 @@ public final class QueueState {
         shareRoom();
         dispatcher.attached(consumer);
         fanOut.attached(consumer);
+        deliveries.setBlockerAside();
         step.effects().wake(consumer);
         return earlier;
     }

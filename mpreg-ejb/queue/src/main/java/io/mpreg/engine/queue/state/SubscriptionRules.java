@@ -13,6 +13,7 @@ import io.mpreg.engine.queue.spi.ConsumerSharing;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.DroppedMessage;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.SubscriptionGauges;
 import io.mpreg.engine.queue.spi.SubscriptionLimits;
@@ -52,6 +53,12 @@ import org.jspecify.annotations.Nullable;
 public final class SubscriptionRules {
 
     private static final long RETRY_AFTER_MS = 1_000;
+
+    /** The used share of a name from which a failing message is set aside. */
+    private static final double NEARLY_FULL = 0.8;
+
+    /** If more messages fail in a row, the subscriber is at fault, and they keep their order. */
+    private static final int MAX_SET_ASIDE = 10;
 
     private static final Comparator<Copy> BY_AGE =
             Comparator.<Copy>comparingInt(copy -> -copy.terms.priority())
@@ -94,6 +101,9 @@ public final class SubscriptionRules {
     // only shrinks with the queue.
     private long backlog;
     private long backlogBytes;
+
+    /** The messages that were set aside since a guaranteed one has last been done. */
+    private int setAside;
 
     private record Label(Optional<String> topic, Optional<String> correlationId) {
         static final Label UNKNOWN = new Label(Optional.empty(), Optional.empty());
@@ -168,13 +178,36 @@ public final class SubscriptionRules {
 
     /** Returns whether the guaranteed messages alone fill the queue. */
     public boolean isFullOfGuaranteed() {
-        return messages() - unguaranteed >= terms.limits().messages()
-                || bytes() - unguaranteedBytes >= terms.limits().bytes();
+        return isFullOfGuaranteed(1);
+    }
+
+    private boolean isFullOfGuaranteed(double share) {
+        return messages() - unguaranteed >= share * terms.limits().messages()
+                || bytes() - unguaranteedBytes >= share * terms.limits().bytes();
     }
 
     /** Returns the copy behind which all others wait. */
     Optional<Copy> blocker() {
         return blockers.isEmpty() ? Optional.empty() : blockers.stream().findFirst();
+    }
+
+    /**
+     * Returns the blocker if it is to become a dead letter now, and counts it. It has had its
+     * ordinary retries, and would soon make the name refuse publications for all receivers.
+     */
+    Optional<Copy> takeBlockerAside() {
+        Optional<Copy> due =
+                blocker()
+                        .filter(
+                                copy ->
+                                        copy.failed > QueueEngineSettings.DEFAULT_RETRIES
+                                                && copies.awaitsTry(copy)
+                                                && setAside < MAX_SET_ASIDE
+                                                && isFullOfGuaranteed(NEARLY_FULL)
+                                                && consumers().stream()
+                                                        .anyMatch(one -> one.setsAside));
+        setAside += due.isPresent() ? 1 : 0;
+        return due;
     }
 
     /** Follows a copy out of its state (-1) and into the next one (1). */
@@ -200,6 +233,7 @@ public final class SubscriptionRules {
             droppable.add(copy);
         } else if (copy.state.hasEnded()) {
             labels.remove(copy);
+            setAside = copy.state == Copy.State.DONE && !isDroppable(copy.terms) ? 0 : setAside;
             calls.ended(copy);
         }
     }

@@ -47,6 +47,20 @@ public record FailureType(List<String> names, boolean refusal) {
     }
 
     /**
+     * Returns this kind for a function that answers for the refusals of the beans that it calls.
+     */
+    public FailureType asOwn() {
+        return new FailureType(
+                names.stream().filter(name -> !name.equals(ThrownFailures.CALL_REFUSED)).toList(),
+                refusal);
+    }
+
+    /** Returns whether it is a refusal that holds for all tries of its step. */
+    public boolean isConclusive() {
+        return refusal && names.contains(StepTry.NOT_DONE);
+    }
+
+    /**
      * Returns whether the function has itself given up waiting, and so does not know whether it has
      * had its effect.
      */

@@ -102,6 +102,11 @@ public sealed interface Fact {
             return succeeded() && skippedBecause.isPresent();
         }
 
+        /** Returns whether the step has refused, but an earlier try may have had its effect. */
+        boolean isRefusedInDoubt() {
+            return doubt && error.filter(CommandOutcome.Error::refusal).isPresent();
+        }
+
         public boolean succeeded() {
             return status == CommandStatus.SUCCEEDED;
         }

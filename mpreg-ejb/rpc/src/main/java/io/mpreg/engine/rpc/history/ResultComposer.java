@@ -186,9 +186,7 @@ public final class ResultComposer {
                 status,
                 value,
                 error,
-                fact.decided() && fact.succeeded() && tries.attempts() > 0
-                        ? Optional.of(plan.name())
-                        : fact.skippedBecause(),
+                lacksAnswer(fact) ? Optional.of(plan.name()) : fact.skippedBecause(),
                 plan.level(),
                 fact.verdict() && fact.effect() && tries.node().isEmpty()
                         ? UNKNOWN_NODE
@@ -197,6 +195,13 @@ public final class ResultComposer {
                 tries.durationMs(),
                 Math.max(0, fact.at() - history.since - tries.durationMs()),
                 tries.usage());
+    }
+
+    /** Returns whether a skip or a refusal has ended a step of which a try has no known outcome. */
+    private static boolean lacksAnswer(Fact.Outcome fact) {
+        return fact.succeeded()
+                ? fact.decided() && fact.tries().attempts() > 0
+                : fact.isRefusedInDoubt();
     }
 
     /** Returns whether a step was invoked, but none of its tries can have had an effect. */

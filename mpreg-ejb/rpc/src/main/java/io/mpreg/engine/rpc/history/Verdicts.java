@@ -292,8 +292,7 @@ public final class Verdicts {
             Fact.Pause last = lastFailure(tried);
             return stop != null
                     ? history.stopped(call, stop, tried.now)
-                    : Fact.Outcome.failed(
-                            call, tried.now, last.error(), last.tries(), !last.error().refusal());
+                    : Fact.Outcome.failed(call, tried.now, last.error(), last.tries(), true);
         }
         Fact.Tries tries = tries(1, tried);
         FailureType type = typeOf(tried.end.end());
@@ -307,7 +306,9 @@ public final class Verdicts {
                 tried.now,
                 error(tried.end.end()),
                 tries,
-                !type.refusal() && (state.isInDoubt() || broken));
+                type.refusal()
+                        ? state.isInDoubt() && !type.isConclusive()
+                        : state.isInDoubt() || broken);
     }
 
     /** Judges a try that a former owner has started, and whose end it has not stored. */

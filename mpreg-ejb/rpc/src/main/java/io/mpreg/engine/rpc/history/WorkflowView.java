@@ -221,7 +221,7 @@ public final class WorkflowView {
                     + text(stop.error())
                     + stop.command()
                             .map(history.graph.indexes()::get)
-                            .map(this::settledDoubt)
+                            .map(this::earlierDoubt)
                             .orElse("");
         }
         return failed == null
@@ -229,26 +229,13 @@ public final class WorkflowView {
                 : name(failed.call())
                         + ": "
                         + failed.error().map(WorkflowView::text).orElse("")
-                        + settledDoubt(failed.call());
+                        + earlierDoubt(failed.call());
     }
 
-    /* Only the function knows whether its refusal has taken the earlier tries into account. */
-    private String settledDoubt(int call) {
-        Fact.Pause pause = history.pause(call);
+    private String earlierDoubt(int call) {
         Fact.Outcome outcome = history.outcome(call);
-        boolean refused =
-                outcome != null
-                        && outcome.error()
-                                .filter(
-                                        error ->
-                                                error.refusal()
-                                                        && !error.type()
-                                                                .equals(
-                                                                        CommandOutcome.Error
-                                                                                .NOT_DONE))
-                                .isPresent();
-        return history.onPurpose && refused && pause != null && pause.doubt()
-                ? "; this refusal also answers for an earlier try that was in doubt"
+        return outcome != null && outcome.isRefusedInDoubt()
+                ? "; an earlier try was in doubt, and may have had its effect"
                 : "";
     }
 

@@ -20,9 +20,11 @@ import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.rpc.CallScope;
+import io.mpreg.wire.rpc.DeferringHandler;
 import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.ReportedFailure;
 import io.mpreg.wire.rpc.SignalIds;
+import io.mpreg.wire.rpc.StepTry;
 import io.mpreg.wire.rpc.ThrownFailures;
 import io.mpreg.wire.rpc.TriggeredCalls;
 import java.util.ArrayList;
@@ -52,6 +54,7 @@ final class FunctionRun implements AwaitedCallback {
     private final AtomicBoolean finished = new AtomicBoolean();
     private Spans.@Nullable OpenSpan span;
     private boolean begun;
+    private boolean deferred;
 
     // Set for a step only.
     private volatile boolean invoked;
@@ -171,7 +174,7 @@ final class FunctionRun implements AwaitedCallback {
         }
     }
 
-    /** Invokes the function; returns null if the function returned a stage. */
+    /** Invokes the function; returns null if the function returned a stage, or is deferred. */
     private @Nullable AttemptEnd invoke() {
         if (attempt.isOver()) {
             return new AttemptEnd.Lost("the call ended before it ran", false);
@@ -186,9 +189,12 @@ final class FunctionRun implements AwaitedCallback {
             }
             invoked = true;
         }
+        FunctionContext context = new FunctionContext(provider, attempt, queuedAt, this::finish);
+        if (defer(context)) {
+            return null;
+        }
         countInvocation();
         Object result;
-        FunctionContext context = new FunctionContext(provider, attempt, queuedAt, this::finish);
         Headers headers = context.headers();
         span =
                 provider.monitor.span(
@@ -228,6 +234,23 @@ final class FunctionRun implements AwaitedCallback {
             return null;
         }
         return encode(result);
+    }
+
+    /** Leaves the thread if the function has to wait, and runs again after that. */
+    private boolean defer(FunctionContext context) {
+        if (deferred
+                || !attempt.invocation().step()
+                || !(provider.handler instanceof DeferringHandler handler)) {
+            return false;
+        }
+        Optional<CompletionStage<?>> turn = handler.defer(context, attempt.invocation().terms());
+        turn.ifPresent(
+                stage -> {
+                    deferred = true;
+                    begun = false;
+                    stage.thenRun(this::submit);
+                });
+        return turn.isPresent();
     }
 
     private void countInvocation() {
@@ -323,9 +346,7 @@ final class FunctionRun implements AwaitedCallback {
         }
         if (cause instanceof MpregException typed
                 && typed.code() == ErrorCode.PROVIDER_UNREACHABLE
-                && !(attempt.invocation().queued()
-                        && provider.retries()
-                        && TriggeredCalls.isOfNestedCall(typed))) {
+                && !(countsEveryFailure() && TriggeredCalls.isOfNestedCall(typed))) {
             return new AttemptEnd.Lost(
                     ThrownFailures.message(cause),
                     true,
@@ -338,7 +359,7 @@ final class FunctionRun implements AwaitedCallback {
         }
         return new AttemptEnd.Raised(
                 failure.message(),
-                FailureType.of(failure),
+                typeOf(failure),
                 attempt.invocation().queued()
                         ? Optional.of(ExceptionText.of(cause))
                         : Optional.empty());
@@ -356,10 +377,27 @@ final class FunctionRun implements AwaitedCallback {
             return new AttemptEnd.Refused(message);
         }
         return trouble.equals(ErrorCode.PROVIDER_UNREACHABLE.id())
+                        && !(countsEveryFailure()
+                                && failure.types().contains(TriggeredCalls.NESTED))
                 ? new AttemptEnd.Lost(message, true)
                 : new AttemptEnd.Raised(
                         message,
-                        FailureType.of(failure),
+                        typeOf(failure),
                         exception.filter(any -> attempt.invocation().queued()));
+    }
+
+    /**
+     * Returns whether any failure within the function's body costs a try. Such a provider reports
+     * the refusal of its own breaker as a {@link CallRefusal}.
+     */
+    private boolean countsEveryFailure() {
+        Invocation call = attempt.invocation();
+        return provider.retries()
+                && (call.queued() || call.terms().filter(StepTry::onPurpose).isPresent());
+    }
+
+    private FailureType typeOf(FunctionFailure failure) {
+        FailureType type = FailureType.of(failure);
+        return countsEveryFailure() ? type.asOwn() : type;
     }
 }

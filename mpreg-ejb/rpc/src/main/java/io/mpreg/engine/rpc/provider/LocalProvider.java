@@ -171,7 +171,7 @@ final class LocalProvider implements Provider {
     @Nullable Object call(FunctionContext context, Invocation invocation) throws Exception {
         return invocation.terms().isPresent() && handler instanceof StepHandler ofSteps
                 ? ofSteps.step(
-                        context, invocation.terms().get().limitedTo(owner.gate().maxPayload()))
+                        context, invocation.terms().get().forProvider(owner.gate().maxPayload()))
                 : handler.invoke(context);
     }
 

@@ -285,7 +285,9 @@ final class Calls {
                 false,
                 from == StepState.UNDOING
                         ? List.of()
-                        : store.unrecorded(resident, history, waits).compensations());
+                        : store.unrecorded(resident, history, waits).compensations(),
+                history.onPurpose,
+                history.onPurpose && from == StepState.SETTLING);
     }
 
     /**

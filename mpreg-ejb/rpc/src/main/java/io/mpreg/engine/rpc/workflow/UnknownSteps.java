@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.workflow;
 
+import io.mpreg.api.workflow.StopCause;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.memory.RecentMap;
@@ -9,10 +10,11 @@ import io.mpreg.wire.text.LogText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * The steps that may have had their effect although their sagas have ended without undoing them.
- * Each has a line in the log, and the latest have an alert for an hour.
+ * The steps that may have had their effect although their workflows have ended without undoing
+ * them. Each has a line in the log, and the latest have an alert for an hour.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -33,9 +35,9 @@ public final class UnknownSteps {
 
     /** Takes the end of a workflow, which is new or has been recovered. */
     void add(String id, Fact.End end) {
-        if (end.state() == WorkflowState.SUCCEEDED
-                || isOld(end.at())
-                || end.steps().stream().allMatch(step -> step.compensation().isEmpty())) {
+        boolean declined = end.cause().equals(Optional.of(StopCause.DECLINED));
+        boolean saga = end.steps().stream().anyMatch(step -> step.compensation().isPresent());
+        if (end.state() == WorkflowState.SUCCEEDED || isOld(end.at()) || !(saga || declined)) {
             return;
         }
         for (WorkflowStatus.Step step : end.steps()) {
@@ -43,10 +45,13 @@ public final class UnknownSteps {
             if (step.call().inDoubt() && step.call().state() != WorkflowStatus.CallState.SKIPPED) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "workflow ''{0}'' has ended as {1}, but its step ''{2}'' may have had its effect; check that, and undo it by hand. With edition 0.5, such a step is settled first",
+                        "workflow ''{0}'' has ended as {1}, but its step ''{2}'' may have had its effect; check that, and undo it by hand. {3}",
                         LogText.of(id),
                         end.state(),
-                        LogText.of(step.name()));
+                        LogText.of(step.name()),
+                        declined
+                                ? "A refusal does not tell what became of an earlier try, unless its step has @MpregTouches"
+                                : "With edition 0.5, such a step is settled first");
                 synchronized (this) {
                     endedAt.put(id + ":" + step.name(), end.at());
                 }

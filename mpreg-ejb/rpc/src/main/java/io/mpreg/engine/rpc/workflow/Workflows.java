@@ -348,9 +348,7 @@ public final class Workflows {
                 != (resident != null ? resident.digest : result.get().digest())) {
             throw MpregException.of(
                     ErrorCode.CONFLICT,
-                    "another workflow was submitted with the id '"
-                            + id
-                            + "'; give this one another id",
+                    "another workflow was submitted with the id '" + id + "'",
                     Map.of("requestId", id));
         }
         CallRights.authorizeResult(

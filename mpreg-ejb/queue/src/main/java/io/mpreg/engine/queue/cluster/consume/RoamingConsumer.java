@@ -311,7 +311,8 @@ public final class RoamingConsumer implements NodeConsumer {
         if (rank == 0) {
             seatedAt = context.now();
         }
-        return new Seat(key, rank, context.now() - seatedAt, request.client().seat().sharing());
+        Seat first = request.client().seat();
+        return new Seat(key, rank, context.now() - seatedAt, first.sharing(), first.setsAside());
     }
 
     private synchronized void note(OwnerAttachment at) {

@@ -44,6 +44,19 @@ public interface SubscriptionQueues {
         HOLD
     }
 
+    /** The ways in which a consumer's failed messages are repeated. */
+    enum Retries {
+        ORDINARY,
+        /** By the option {@code LONG_RETRIES}. */
+        LONG,
+        /** The same with the option {@code SET_ASIDE}. */
+        LONG_UNTIL_FULL;
+
+        public static Retries of(boolean isLong, boolean setsAside) {
+            return isLong ? (setsAside ? LONG_UNTIL_FULL : LONG) : ORDINARY;
+        }
+    }
+
     /** A message for a queue. */
     record Entry(Ulid id, MessageContent content, DeliveryTerms terms) {}
 
@@ -89,14 +102,12 @@ public interface SubscriptionQueues {
      * Attaches a consumer, whose listener runs on the node's workers. Each delivery that reaches
      * the sink costs one credit. At a persistent name, a rejection for another try settles the
      * later deliveries too, which come again behind that message.
-     *
-     * @param longRetries the receiver's option {@code LONG_RETRIES}
      */
     NodeConsumer attach(
             String queue,
             String id,
             ConsumerSharing sharing,
-            boolean longRetries,
+            Retries retries,
             DeliverySink<NodeDelivery> sink);
 
     /** Returns the number of waiting messages. */
