@@ -538,7 +538,7 @@ class KitOwnTransactionTest extends PostgresFixture {
             throws SQLException {
         edition = "0.5";
         start(work -> work.beans.begin(), 0, "30m");
-        cluster.advance(Duration.ofSeconds(80));
+        cluster.advance(Duration.ofSeconds(20));
 
         for (String kind : KINDS) {
             assertExplained(
@@ -547,7 +547,7 @@ class KitOwnTransactionTest extends PostgresFixture {
         assertThat(deadLetters()).isEmpty();
         assertThat(cluster.client().monitor().alerts().items())
                 .filteredOn(alert -> alert.type().equals("no_transaction"))
-                .hasSizeGreaterThan(5)
+                .hasSameSizeAs(KINDS)
                 .allMatch(alert -> alert.message().contains("keep-transaction"));
     }
 

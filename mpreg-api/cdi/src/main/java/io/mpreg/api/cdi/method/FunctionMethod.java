@@ -141,6 +141,12 @@ record FunctionMethod(
                 .filter(any -> annotation.topics().length > 0);
     }
 
+    /* Without topics, it still has the transaction as a step. */
+    @Override
+    public void shownAs(Receiver receiver) {
+        transaction.shownAs(receiver);
+    }
+
     @Override
     public Optional<ConsumerTransaction> around() {
         return Optional.of(transaction).filter(any -> annotation.topics().length > 0);

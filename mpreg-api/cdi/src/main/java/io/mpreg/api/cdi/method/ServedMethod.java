@@ -29,6 +29,11 @@ interface ServedMethod {
         return Optional.empty();
     }
 
+    /** Takes the receiver that shows its state. */
+    default void shownAs(Receiver receiver) {
+        around().ifPresent(transaction -> transaction.shownAs(receiver));
+    }
+
     /**
      * Returns its entry for {@link io.mpreg.api.spi.ApplicationDeclarer#declareReceivers}, if it
      * has one.

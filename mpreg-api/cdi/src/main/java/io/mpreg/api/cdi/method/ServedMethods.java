@@ -233,7 +233,7 @@ public final class ServedMethods {
             running.invokers.add(invoker);
             Receiver shown =
                     node.receivers().add(served.role().kind(), DefinitionErrors.name(method));
-            served.around().ifPresent(transaction -> transaction.shownAs(shown));
+            served.shownAs(shown);
             if (served instanceof ConsumerMethod consumer) {
                 ConsumerCalls calls = consumer.calls(invoker, running.calls, node, shown);
                 consumer.input()
