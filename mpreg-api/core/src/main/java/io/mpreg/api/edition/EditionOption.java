@@ -197,6 +197,13 @@ public enum EditionOption {
     SET_ASIDE(false, false, false, false, true),
 
     /**
+     * A value in the topic of a {@code Sender} keeps its vowel, tone and accent marks, so that a
+     * pattern with the same word matches. If false, they are escaped as in a cache key, with a
+     * warning.
+     */
+    TOPIC_MARKS(false, false, false, false, true),
+
+    /**
      * In a script, {@code mpreg check} leaves the alerts that a cause explains out of its line. If
      * false, they follow the cause. A terminal never shows them there.
      */

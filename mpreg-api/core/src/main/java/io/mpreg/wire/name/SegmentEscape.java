@@ -21,6 +21,15 @@ public final class SegmentEscape {
 
     /** Escapes a text. The empty text becomes a lone percent sign. */
     public static String segment(String text) {
+        return segment(text, false);
+    }
+
+    /** Works like {@link #segment}, but keeps the marks that a topic may have. */
+    public static String withMarks(String text) {
+        return segment(text, true);
+    }
+
+    private static String segment(String text, boolean marks) {
         if (text.isEmpty()) {
             return EMPTY;
         }
@@ -28,7 +37,9 @@ public final class SegmentEscape {
         for (int i = 0; i < text.length(); ) {
             int c = text.codePointAt(i);
             int length = Character.charCount(c);
-            boolean plain = c != '%' && TopicGrammar.standsAlone(c);
+            boolean plain =
+                    (c != '%' && TopicGrammar.standsAlone(c))
+                            || (marks && NameCharacters.isWordAt(text, i));
             if (!plain && segment == null) {
                 segment = new StringBuilder(text.length() + 8).append(text, 0, i);
             }

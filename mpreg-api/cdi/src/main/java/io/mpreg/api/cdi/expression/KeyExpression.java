@@ -2,7 +2,10 @@ package io.mpreg.api.cdi.expression;
 
 import io.mpreg.api.cache.CacheKey;
 import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
+import io.mpreg.api.spi.Advice;
 import io.mpreg.wire.Mistakes;
+import io.mpreg.wire.name.SegmentEscape;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -183,9 +186,48 @@ public record KeyExpression(List<Part> parts) {
      * @throws io.mpreg.api.MpregRequestException for such a value, if the edition refuses it
      */
     public String name(@Nullable Object[] arguments, Supplier<String> subject, Edition edition) {
+        return name(arguments, subject, edition, CacheKey::segment);
+    }
+
+    /**
+     * Returns the {@link #name} of a topic, which keeps the marks of its values if the edition
+     * does.
+     */
+    public String topic(@Nullable Object[] arguments, Supplier<String> subject, Edition edition) {
+        return name(arguments, subject, edition, value -> topicSegment(value, subject, edition));
+    }
+
+    private static String topicSegment(
+            @Nullable Object value, Supplier<String> subject, Edition edition) {
+        String escaped = CacheKey.segment(value);
+        if (escaped.indexOf('%') < 0 || MISSING.contains(escaped)) {
+            return escaped;
+        }
+        String marked = SegmentEscape.withMarks(SegmentEscape.text(escaped));
+        if (edition.has(EditionOption.TOPIC_MARKS)) {
+            return marked;
+        }
+        if (!marked.equals(escaped)) {
+            Advice.warn(
+                    subject.get() + " marks",
+                    "%s: the marks of '%s' are escaped, so a pattern must have '%s' in its place; to keep them, set %s=true"
+                            .formatted(
+                                    subject.get(),
+                                    marked,
+                                    escaped,
+                                    EditionOption.TOPIC_MARKS.key()));
+        }
+        return escaped;
+    }
+
+    private String name(
+            @Nullable Object[] arguments,
+            Supplier<String> subject,
+            Edition edition,
+            Function<@Nullable Object, String> form) {
         StringBuilder name = new StringBuilder();
         for (Part part : parts) {
-            String text = part.text(arguments, CacheKey::segment);
+            String text = part.text(arguments, form);
             if (part instanceof Placeholder at && MISSING.contains(text)) {
                 String source = at.path().source();
                 Mistakes.report(

@@ -54,7 +54,7 @@ public final class SenderTarget implements Serializable {
     }
 
     String nameFor(Object value, Edition edition) {
-        return topic ? expression.name(new Object[] {value}, this::toString, edition) : name;
+        return topic ? expression.topic(new Object[] {value}, this::toString, edition) : name;
     }
 
     private Object readResolve() {
