@@ -119,6 +119,7 @@ public record NodeConfiguration(
                         systems.locks(),
                         systems.monitor(),
                         transport.session(gate, socket, pubSub),
+                        transport.idempotency(),
                         cluster.cluster(),
                         Optional.empty());
         FederationKeys federation = new FederationKeys(keys, names, node.identity().cluster());

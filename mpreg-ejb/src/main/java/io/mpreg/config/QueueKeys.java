@@ -108,7 +108,8 @@ final class QueueKeys {
                                 "mpreg.queue.hand-over-time",
                                 preset.owners().handOverTime(),
                                 NONE,
-                                Duration.ofSeconds(20))),
+                                Duration.ofSeconds(20)),
+                        keys.flag("mpreg.queue.exact-depth", preset.owners().exactDepth())),
                 new SendDefaults(
                         keys.choice("mpreg.queue.guarantee", preset.sends().guarantee()),
                         keys.choice("mpreg.queue.strategy", preset.sends().strategy())),

@@ -84,7 +84,10 @@ final class SystemKeys {
                 lifetime.orElse(preset.lifetime()),
                 keys.duration("mpreg.rpc.durable-result-time", preset.resultTime(), SHORT, YEAR),
                 lifetime.isPresent(),
-                keys.duration("mpreg.rpc.outbox-wait", preset.outboxWait(), Duration.ZERO, YEAR));
+                keys.duration("mpreg.rpc.outbox-wait", preset.outboxWait(), Duration.ZERO, YEAR),
+                keys.flag("mpreg.rpc.await-absent-nodes", preset.awaitsAbsentNodes()),
+                keys.flag("mpreg.rpc.await-late-values", preset.awaitsLateValues()),
+                keys.flag("mpreg.rpc.list-topic-calls", preset.listsTopicCalls()));
     }
 
     PubSubSettings pubSub() {

@@ -5,6 +5,7 @@ import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.gate.TicketSettings;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.session.spi.SessionSettings;
+import io.mpreg.engine.system.IdempotencyMode;
 import io.mpreg.engine.topic.TopicBounds;
 import io.mpreg.engine.transport.BreakerSettings;
 import io.mpreg.engine.transport.LinkSettings;
@@ -139,6 +140,10 @@ final class TransportKeys {
                         preset.handshakeTimeout(),
                         SECOND,
                         HOUR));
+    }
+
+    IdempotencyMode idempotency() {
+        return keys.choice("mpreg.transport.idempotency-key", IdempotencyMode.DEDUPE);
     }
 
     TicketSettings tickets() {

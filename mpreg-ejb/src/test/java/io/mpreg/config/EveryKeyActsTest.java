@@ -62,6 +62,7 @@ class EveryKeyActsTest {
                     "DENY",
                     "PERMISSIVE",
                     "REFUSE",
+                    "STRICT",
                     "anonymous",
                     "https://shop.example",
                     "prices PUT",

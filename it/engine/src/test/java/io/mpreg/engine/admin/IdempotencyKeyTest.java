@@ -7,14 +7,17 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each request is repeated at the other node. */
 class IdempotencyKeyTest extends WorkerSteps {
 
-    @BeforeEach
-    void twoNodes() {
+    private static final String MODE = "mpreg.transport.idempotency-key";
+
+    private void twoNodes(String mode) {
+        keys.put(MODE, mode);
         startWith("");
     }
 
@@ -28,6 +31,7 @@ class IdempotencyKeyTest extends WorkerSteps {
 
     @Test
     void aSendIsStoredOnceForEachKeyAndUser() {
+        twoNodes("dedupe");
         String line = "POST /queues/q/messages {'payload':1}";
         RestObject first = keyed(200, "k", line);
         ack(200, receiveOne());
@@ -44,6 +48,7 @@ class IdempotencyKeyTest extends WorkerSteps {
 
     @Test
     void aPublicationReachesEachReceiverOnce() {
+        twoNodes("dedupe");
         send(200, "POST /queues/q/bind {'patterns':['orders.*']}");
         List<String> topics = new ArrayList<>();
         nodes.client("a")
@@ -65,6 +70,7 @@ class IdempotencyKeyTest extends WorkerSteps {
 
     @Test
     void aWorkflowStartsOnceAndASignalEndsOneWait() {
+        twoNodes("dedupe");
         String step =
                 "{'name':'%s','function':'mpreg.echo','args':[{'$signal':'paid'}],'follows':[%s]}";
         String start =
@@ -91,6 +97,7 @@ class IdempotencyKeyTest extends WorkerSteps {
 
     @Test
     void anIdInTheBodyTakesItsPlace() {
+        twoNodes("dedupe");
         keyed(200, "k", "POST /queues/q/messages {'payload':1,'dedupeId':'d'}");
         keyed(200, "other", "POST /queues/q/messages {'payload':1,'dedupeId':'d'}");
 
@@ -105,6 +112,7 @@ class IdempotencyKeyTest extends WorkerSteps {
 
     @Test
     void aKeyThatCannotActIsRefused() {
+        twoNodes("strict");
         assertThat(keyed(400, "\"\"", "POST /queues/q/messages {'payload':1}").text("detail"))
                 .contains("Idempotency-Key", "empty");
         assertThat(
@@ -115,5 +123,52 @@ class IdempotencyKeyTest extends WorkerSteps {
                                 .text("detail"))
                 .contains("Idempotency-Key", "BROADCAST");
         assertThat(count("ready")).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dedupe, 1", "ignore, 2"})
+    void aServiceMayPassItsOwnKeyOnToAllItsRequests(String mode, int stored) {
+        twoNodes(mode);
+        List<Integer> heard = new ArrayList<>();
+        nodes.client("a")
+                .topics()
+                .<Integer>subscribe(
+                        SubscriptionSpec.of("t"), Integer.class, one -> heard.add(one.body()));
+        pass(500);
+
+        keyed(200, "k", "POST /queues/q/messages {'payload':1}");
+        RestObject second = keyed(200, "k", "POST /queues/q/messages {'payload':2}");
+        keyed(200, "k", "POST /topics/t/messages {'payload':3,'guarantee':'FIRE_AND_FORGET'}");
+        pass(200);
+
+        assertThat(second).containsEntry("duplicate", stored == 1);
+        assertThat(count("ready")).isEqualTo(stored);
+        assertThat(heard).containsExactly(3);
+    }
+
+    @Test
+    void aStrictNodeRefusesAUsedKeyWithAnotherPayload() {
+        twoNodes("strict");
+        String line = "POST /queues/q/messages {'payload':%s}";
+        keyed(200, "k", line.formatted("{'a':1,'b':2}"));
+
+        for (int waiting = 1; waiting >= 0; waiting--) {
+            assertThat(keyed(200, "k", line.formatted("{'b':2, 'a':1.0}")))
+                    .containsEntry("duplicate", true);
+            assertThat(keyed(422, "k", line.formatted("{'a':2,'b':2}")).text("detail"))
+                    .contains("Idempotency-Key", "another payload");
+            assertThat(count("ready")).isEqualTo(waiting);
+            receive("").forEach(message -> ack(200, message));
+        }
+    }
+
+    @Test
+    void aStrictNodeTakesAnyPayloadForARepetitionIfItCannotCompare() {
+        twoNodes("strict");
+        String id = "'messageId':'01ARZ3NDEKTSV4RRFFQ69G5FAV'";
+        keyed(200, "k", "POST /queues/q/messages {'payload':1," + id + "}");
+
+        assertThat(keyed(200, "k", "POST /queues/q/messages {'payload':2}"))
+                .containsEntry("duplicate", true);
     }
 }

@@ -48,6 +48,7 @@ public final class EngineNode implements AutoCloseable {
                                 preset.locks(),
                                 monitor,
                                 preset.session(),
+                                preset.idempotency(),
                                 ClusterSettings.defaults(),
                                 Optional.empty()),
                         new Platform(Clock.system(), timers, workers, EngineNode::thread));

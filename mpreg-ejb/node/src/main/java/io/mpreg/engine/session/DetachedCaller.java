@@ -53,6 +53,11 @@ public record DetachedCaller(SessionHost host, Polls polls, SessionClient client
         return Optional.empty();
     }
 
+    /** Returns the node's time, for an id that this caller makes. */
+    public long millis() {
+        return host.platform().clock().millis();
+    }
+
     /** Does the work of an operation, which is authorized and fails as in a session. */
     public <T> T perform(String op, Supplier<T> work) {
         try {

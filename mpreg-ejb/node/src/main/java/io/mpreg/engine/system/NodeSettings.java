@@ -36,6 +36,10 @@ import java.util.Optional;
  * @param schedules the limits of schedules
  * @param monitor the recording of events
  * @param session the limits of connections
+ * @param idempotency {@code mpreg.transport.idempotency-key}: the effect of that header of REST.
+ *     With {@code DEDUPE}, a used key marks a repetition. {@code STRICT} also refuses a send with
+ *     another payload, and {@code IGNORE} is the behaviour of 0.4.0. See {@code
+ *     docs/how-to/http.md#repeat-a-request}.
  * @param cluster the settings of gossip and links
  * @param federation the links and rules to other clusters; empty for an isolated cluster
  */
@@ -54,6 +58,7 @@ public record NodeSettings(
         LockSettings locks,
         MonitorSettings monitor,
         SessionSettings session,
+        IdempotencyMode idempotency,
         ClusterSettings cluster,
         Optional<FederationSettings> federation) {
 
@@ -74,6 +79,7 @@ public record NodeSettings(
                 locks,
                 monitor,
                 session,
+                idempotency,
                 cluster,
                 Optional.of(with));
     }
@@ -100,6 +106,7 @@ public record NodeSettings(
                 LockSettings.defaults(),
                 MonitorSettings.defaults(),
                 SessionSettings.defaults(),
+                IdempotencyMode.DEDUPE,
                 ClusterSettings.defaults(),
                 Optional.empty());
     }

@@ -34,6 +34,7 @@ import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.Mistakes;
 import io.mpreg.wire.queue.NeverDue;
@@ -152,7 +153,7 @@ final class ClientSends {
                             queue,
                             copy,
                             checked(copy).asAdditional(),
-                            SendOptions.ofCopy(false, admitted),
+                            ofCopy(queue, false, admitted),
                             waits);
             return waits
                     ? CompletableFuture.completedFuture(placement.awaitSend(outcome))
@@ -160,6 +161,11 @@ final class ClientSends {
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    private SendOptions ofCopy(String queue, boolean park, boolean admitted) {
+        boolean exact = shared.settings.owners().exactDepth() && !QueueKind.of(queue).isReserved();
+        return SendOptions.ofCopy(park, admitted && !exact);
     }
 
     void refuseIfNeverDue(String queue, QueueMessage message) {
@@ -465,7 +471,7 @@ final class ClientSends {
         if (isArrival(message)) {
             return deliver(queue, copy, false);
         }
-        return placement.send(queue, copy, SendOptions.ofCopy(message.park(), admitted), false);
+        return placement.send(queue, copy, ofCopy(queue, message.park(), admitted), false);
     }
 
     /**

@@ -17,6 +17,7 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.rpc.cluster.ClusterListing;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.RemoteRequests;
 import io.mpreg.engine.rpc.durable.CallDraft;
@@ -40,6 +41,7 @@ import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.RefusalKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -241,6 +243,10 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
     }
 
     private CompletableFuture<String> store(RpcRequest request, CallDraft draft) {
+        if (cluster != null && OlderKeepers.mayExist(cluster.releaseGate())) {
+            OlderKeepers.requireReadable(
+                    cluster.releaseGate(), durable.services().requests().check(request, caller));
+        }
         return cluster == null || request.requestId().isEmpty()
                 ? durable.storeOf(draft).submit(draft)
                 : cluster.submissions().submit(draft);
@@ -320,10 +326,35 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                 search.query()
                         .after()
                         .map(cursor -> WorkflowCursor.parse(requireShort("cursor", cursor)));
-        WorkflowOverview here = own().list(search, by);
+        WorkflowOverview here = withTopicCalls(own().list(search, by), search);
         return cluster == null
                 ? CompletableFuture.completedFuture(here)
                 : cluster.listing().complete(here, search, caller);
+    }
+
+    private WorkflowOverview withTopicCalls(WorkflowOverview page, WorkflowForms.Search search) {
+        return topicCalls()
+                .map(calls -> List.of(page, calls.list(search)))
+                .map(both -> ClusterListing.merged(both, search.query().limit(), Set.of()))
+                .orElse(page);
+    }
+
+    /** Cancels a call by topic that waits in its queue, if this node lists such calls. */
+    CompletableFuture<Boolean> cancelTopicCall(String id) {
+        return topicCalls()
+                .map(
+                        calls ->
+                                CompletableFuture.supplyAsync(
+                                        () -> calls.cancel(id),
+                                        durable.services().host().platform().workers()))
+                .orElseGet(() -> CompletableFuture.completedFuture(false));
+    }
+
+    private Optional<ListedTopicCalls> topicCalls() {
+        return durable.services().host().settings().durable().listsTopicCalls()
+                ? Optional.of(
+                        new ListedTopicCalls(durable.services().queues(), caller.permissions()))
+                : Optional.empty();
     }
 
     /* The text may be sent to every node. */

@@ -356,9 +356,12 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
         if (!here && durable.isPresent() && durable().own().has(requestId)) {
             return submitted().cancel(requestId);
         }
-        return here || cluster == null
-                ? CompletableFuture.completedFuture(here)
-                : cluster.requests().cancel(requestId, context);
+        CompletableFuture<Boolean> found =
+                here || cluster == null
+                        ? CompletableFuture.completedFuture(here)
+                        : cluster.requests().cancel(requestId, context);
+        return found.thenCompose(
+                done -> done || durable.isEmpty() ? found : submitted().cancelTopicCall(requestId));
     }
 
     @Override

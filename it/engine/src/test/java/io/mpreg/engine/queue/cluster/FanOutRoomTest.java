@@ -8,6 +8,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class FanOutRoomTest {
 
-    private final OwnerSteps lab = new OwnerSteps(1, "mpreg.node.memory", "32MiB");
+    private OwnerSteps lab = new OwnerSteps(1, "mpreg.node.memory", "32MiB");
 
     @AfterEach
     void stop() {
@@ -144,5 +145,27 @@ class FanOutRoomTest {
         }
 
         assertThat(lab.send(sender, "healthy", 0, 1)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQueueWithAnExactDepthRefusesTheCopiesUnderWay(boolean via) {
+        lab.close();
+        lab = new OwnerSteps(1, "mpreg.queue.exact-depth", "true");
+        bind(1);
+
+        List<CompletableFuture<?>> sent = new ArrayList<>();
+        for (int i = 0; i < 9; i++) {
+            sent.add(
+                    via
+                            ? lab.at("b")
+                                    .sendViaAsync("t", QueueMessage.of(i), SendStrategy.FANOUT_ALL)
+                                    .toCompletableFuture()
+                            : publish(i));
+        }
+        lab.pass(2_000);
+
+        assertThat(lab.waiting("b", "far")).containsExactly(0, 1);
+        assertThat(sent).filteredOn(CompletableFuture::isCompletedExceptionally).hasSize(7);
     }
 }

@@ -249,4 +249,47 @@ class AbsentNodesTest extends ClusterFixture {
 
         assertThat(steps("new")).containsExactly("2");
     }
+
+    /* "-a" is a crash, "~a" an orderly stop, and "+a" an orderly restart. */
+    @ParameterizedTest
+    @CsvSource({
+        "~a ~b, true, true",
+        "-a -b, true, false",
+        "-a -b, false, true",
+        "~a +b +c, true, true",
+        "+a +b +c -a, true, true",
+        "-a +b +c, true, false",
+        "-a +b +c, false, true"
+    })
+    void aWaitTimesOutUnlessAnAbsentNodeCanHaveItsSignal(
+            String events, String awaits, boolean timesOut) {
+        start("mpreg.rpc.await-absent-nodes", awaits);
+        for (String event : events.split(" ")) {
+            String node = event.substring(1);
+            switch (event.charAt(0)) {
+                case '-' -> lab.cutPower(node);
+                case '~' -> lab.leave(node);
+                default -> {
+                    lab.leave(node);
+                    lab.launch(node);
+                }
+            }
+            lab.pass(10_000);
+        }
+        String id = lab.await(rpc("c").submitAsync(RpcRequest.of(PAID)));
+        lab.pass(130_000);
+
+        assertThat(status(id).reason()).contains(timesOut ? "did not arrive" : "cannot end");
+    }
+
+    @Test
+    void aNodeThatHasRestartedAloneDoesNotTrustTheOrderlyStopsThatItRemembers() {
+        start();
+        submit("c", "w", PAID);
+        List.of("a", "b", "c").forEach(lab::leave);
+        lab.launch("c");
+        lab.pass(200_000);
+
+        assertThat(status("w").reason()).contains("cannot end");
+    }
 }

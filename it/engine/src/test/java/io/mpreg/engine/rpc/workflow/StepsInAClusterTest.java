@@ -238,4 +238,18 @@ class StepsInAClusterTest extends ClusterFixture {
         assertThat(saved().records().stream().skip(1))
                 .anyMatch(part -> FactRecord.decode(part.payload()).fact() instanceof Fact.Start);
     }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true"})
+    void aCancelledSagaAwaitsASlowStepUnlessTheNodeSaysOtherwise(String awaits, boolean undone) {
+        start("mpreg.rpc.await-late-values", awaits);
+        provide("b");
+        submitIn("0.4", "w", RESERVE, PAY);
+
+        lab.blocking(() -> rpc("a").cancel("w"));
+        lab.pass(2_000);
+
+        assertThat(status("w").state().isFinal()).isEqualTo(undone);
+        assertThat(status("w").step("pay").call().inDoubt()).isTrue();
+    }
 }

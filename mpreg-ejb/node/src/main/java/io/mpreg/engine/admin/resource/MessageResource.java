@@ -43,7 +43,8 @@ final class MessageResource {
     private MessageResource() {}
 
     static Row send(Inquiry in) {
-        return Row.of(IdempotencyKey.ofSend(in).perform("queue.send", in.detached()::send));
+        return Row.of(
+                IdempotencyKey.send(in, keyed -> keyed.perform("queue.send", in.detached()::send)));
     }
 
     static Row purge(Inquiry in) {

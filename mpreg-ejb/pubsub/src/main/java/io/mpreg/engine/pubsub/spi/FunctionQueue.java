@@ -22,6 +22,9 @@ public interface FunctionQueue {
      */
     String NO_TOPIC = "mpreg.durable.function";
 
+    /** The header that marks a kept result. A publisher cannot set it. */
+    String RESULT = "mpreg.result";
+
     /**
      * The limits of each function's queue.
      *

@@ -15,11 +15,15 @@ import java.util.List;
  *     queue's leader. For a moving queue, {@code hand-over-time} is added.
  * @param handOverTime {@code mpreg.queue.hand-over-time}: the time that a stopping node has to move
  *     its queues. With 0 they wait for its return.
+ * @param exactDepth {@code mpreg.queue.exact-depth}: whether a bound queue refuses the copies that
+ *     this node has sent before it heard that the queue is full, as in 0.4.0. The other receivers
+ *     then have the refused message. If false, those copies exceed {@code maxDepth}.
  */
-public record OwnerSettings(List<TopicPattern> park, Duration ownerWait, Duration handOverTime) {
+public record OwnerSettings(
+        List<TopicPattern> park, Duration ownerWait, Duration handOverTime, boolean exactDepth) {
     /** The settings of a node without configuration. */
     public static final OwnerSettings PRESET =
-            new OwnerSettings(List.of(), Duration.ofSeconds(10), Duration.ofSeconds(15));
+            new OwnerSettings(List.of(), Duration.ofSeconds(10), Duration.ofSeconds(15), false);
 
     /** The prefix of the node's queues that hold messages for a queue elsewhere. */
     public static final String PARKED = QueueKind.PARKED.prefixes().get(0);

@@ -88,8 +88,11 @@ public final class ClusterListing {
                         cluster.workers());
     }
 
-    /* Each page has the newest requests of its store behind the cursor, so none is passed over. */
-    private static WorkflowOverview merged(
+    /**
+     * Merges pages. Each has the newest requests of its store behind the cursor, so none is passed
+     * over.
+     */
+    public static WorkflowOverview merged(
             List<WorkflowOverview> pages, int limit, Set<String> missing) {
         List<WorkflowInfo> all = new ArrayList<>();
         Map<WorkflowState, Long> counts = new EnumMap<>(WorkflowState.class);

@@ -114,7 +114,12 @@ public final class ClusterRpc {
     }
 
     public SignalSearch signals() {
-        return new SignalSearch(cluster, requests, replicated, submissions.ids());
+        return new SignalSearch(
+                cluster,
+                requests,
+                replicated,
+                submissions.ids(),
+                host.settings().durable().awaitsAbsentNodes());
     }
 
     /** Returns the nodes that have stopped in order, but have kept open workflows. */

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.peer.WorkflowPeers;
@@ -26,9 +27,15 @@ public final class SignalSearch {
     private final RemoteRequests others;
     private final ReplicatedCalls replicated;
     private final RequestIds ids;
+    private final boolean awaitsAbsent;
 
     SignalSearch(
-            Cluster cluster, RemoteRequests others, ReplicatedCalls replicated, RequestIds ids) {
+            Cluster cluster,
+            RemoteRequests others,
+            ReplicatedCalls replicated,
+            RequestIds ids,
+            boolean awaitsAbsent) {
+        this.awaitsAbsent = awaitsAbsent;
         this.cluster = cluster;
         this.others = others;
         this.replicated = replicated;
@@ -37,7 +44,7 @@ public final class SignalSearch {
 
     /**
      * Answers {@link WorkflowPeers#keptSignal} for the other stores. It fails on a node that is not
-     * current.
+     * current, unless that node can do without the others.
      */
     public CompletableFuture<Optional<String>> find(SignalAddress address, boolean strict) {
         RequestQuery query =
@@ -50,6 +57,7 @@ public final class SignalSearch {
         // The replicated store comes last, since signals move there.
         return cluster.standing()
                 .whenCurrent()
+                .exceptionallyCompose(refusal -> goOnAlone(address, strict, refusal))
                 .thenCompose(
                         current -> {
                             unheard.addAll(cluster.standing().away());
@@ -74,7 +82,7 @@ public final class SignalSearch {
      * current.
      */
     public CompletableFuture<Optional<String>> findEvent() {
-        return replicated.replicas() > 1
+        return replicated.replicas() > 1 || !awaitsAbsent
                 ? CompletableFuture.completedFuture(Optional.empty())
                 : cluster.standing()
                         .whenCurrent()
@@ -86,6 +94,28 @@ public final class SignalSearch {
                                                 .map(node -> away(node, "an event")));
     }
 
+    /*
+     * Without a majority, the registry's copy may be old. But a node whose ids are known has been a
+     * member since this one started, so its orderly stop and its ids are the latest news of it.
+     */
+    private CompletableFuture<Void> goOnAlone(
+            SignalAddress address, boolean strict, Throwable refusal) {
+        if (!awaitsAbsent) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return ids.lastKnown(address.asId())
+                .thenCompose(
+                        known -> {
+                            Standing standing = cluster.standing();
+                            return !strict
+                                            && !standing.away().isEmpty()
+                                            && standing.missing().isEmpty()
+                                            && known.excluded().containsAll(standing.away())
+                                    ? CompletableFuture.completedFuture(null)
+                                    : CompletableFuture.failedFuture(refusal);
+                        });
+    }
+
     private static String away(String node, String kept) {
         return "node '%1$s' is away, and may keep %2$s for it. Start that node; if it is gone for good, run 'mpreg node forget %1$s'"
                 .formatted(node, kept);
@@ -94,7 +124,7 @@ public final class SignalSearch {
     private CompletableFuture<Optional<String>> among(
             Set<String> unheard, SignalAddress address, boolean strict) {
         unheard.addAll(cluster.standing().away());
-        if (unheard.isEmpty()) {
+        if (unheard.isEmpty() || !awaitsAbsent) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         return ids.lastKnown(address.asId())

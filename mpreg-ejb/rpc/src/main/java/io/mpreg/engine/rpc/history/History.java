@@ -50,6 +50,7 @@ public final class History {
     public final boolean onPurpose;
 
     public final StoredStarts starts;
+    private final boolean lateValues;
     private final LongFunction<Payload> reader;
 
     // Indexed by call.
@@ -95,7 +96,9 @@ public final class History {
      *
      * @param reader reads the value of a record
      */
-    public History(Graph graph, StoredCall request, LongFunction<Payload> reader) {
+    public History(
+            Graph graph, StoredCall request, boolean lateValues, LongFunction<Payload> reader) {
+        this.lateValues = lateValues;
         this.graph = graph;
         this.since = request.since();
         // A node of 0.4.0 that has stored the option has also begun the workflow by its own rules.
@@ -298,6 +301,7 @@ public final class History {
      */
     public boolean awaitsLateValue(CommandPlan step) {
         return !onPurpose
+                && lateValues
                 && starts.areStored()
                 && graph.isSaga()
                 && isCommand(step.index())

@@ -24,6 +24,14 @@ import java.time.Duration;
  * @param dropsTriggered whether the lifetime ends the calls of publications too
  * @param outboxWait {@code mpreg.rpc.outbox-wait}: the longest time for which a wait's time-out is
  *     put off because its signal or event may be in an application's outbox; 0 for not at all
+ * @param awaitsAbsentNodes {@code mpreg.rpc.await-absent-nodes}: whether a wait's time-out is put
+ *     off while a node that is away may keep its signal or event. If false, it comes as in 0.4.0,
+ *     and such a signal is too late.
+ * @param awaitsLateValues {@code mpreg.rpc.await-late-values}: whether a saga of the editions up to
+ *     0.4 waits for a cancelled or timed-out try of a step without a compensation. If false, it is
+ *     undone at once, as in 0.4.0, although that step may still take effect.
+ * @param listsTopicCalls {@code mpreg.rpc.list-topic-calls}: whether the waiting calls by topic are
+ *     also listed and cancelled as workflows, as in 0.4.0. Each listing then reads all of them.
  */
 public record DurableSettings(
         int maxCalls,
@@ -32,7 +40,10 @@ public record DurableSettings(
         Duration lifetime,
         Duration resultTime,
         boolean dropsTriggered,
-        Duration outboxWait) {
+        Duration outboxWait,
+        boolean awaitsAbsentNodes,
+        boolean awaitsLateValues,
+        boolean listsTopicCalls) {
 
     /** The upper limit of {@code lifetime}. */
     public static final Duration MAX_LIFETIME = Duration.ofDays(14);
@@ -52,7 +63,16 @@ public record DurableSettings(
 
     public static DurableSettings defaults() {
         return new DurableSettings(
-                100_000, 10_000, 64, Duration.ofDays(1), RESULT_TIME, false, Duration.ofHours(1));
+                100_000,
+                10_000,
+                64,
+                Duration.ofDays(1),
+                RESULT_TIME,
+                false,
+                Duration.ofHours(1),
+                true,
+                true,
+                false);
     }
 
     /**

@@ -3,6 +3,9 @@ package io.mpreg.engine.rpc.v050;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.cluster.ReleaseGate;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
+import io.mpreg.engine.rpc.graph.EventPlan;
+import io.mpreg.engine.rpc.graph.Graph;
+import io.mpreg.wire.name.NameCharacters;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -18,6 +21,16 @@ public final class OlderKeepers {
     public static void requireNone(ReleaseGate gate) {
         if (!gate.hasReached(ReleaseLevel.V0_6) && !gate.nodesBelow(ReleaseLevel.V0_6).isEmpty()) {
             gate.require(ReleaseLevel.V0_6, "a cancellation that precedes its workflow");
+        }
+    }
+
+    /** Refuses for the time being a workflow whose graph such a node could not build. */
+    public static void requireReadable(ReleaseGate gate, Graph graph) {
+        if (graph.events().stream()
+                .filter(EventPlan::isSignal)
+                .map(wait -> wait.spec().pattern())
+                .anyMatch(name -> !NameCharacters.withoutMarks(name).equals(name))) {
+            gate.require(ReleaseLevel.V0_6, "a signal with marks in its name");
         }
     }
 

@@ -64,7 +64,12 @@ record LoadedCall(StoredCall stored, Graph graph, ClientContext caller) {
 
     /** Reads the facts of the request. */
     History history(WorkflowHandle resident, WorkflowStore store) {
-        History history = new History(graph, stored, ref -> store.fact(ref).value());
+        History history =
+                new History(
+                        graph,
+                        stored,
+                        store.services.settings().awaitsLateValues(),
+                        ref -> store.fact(ref).value());
         long shift = 0;
         for (long ref : resident.facts()) {
             FactRecord record = store.fact(ref);
