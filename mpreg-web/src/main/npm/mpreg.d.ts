@@ -286,9 +286,21 @@ export type PullConsumer = {
      */
     ended: Promise<MpregError | null>;
     /**
+     * as for `consume`
+     */
+    truncated: boolean;
+    /**
      * rejects an open take with MPREG-1005
      */
     close: () => Promise<boolean>;
+};
+export type DurableReceiver = {
+    queue: string;
+    group?: string;
+} | {
+    durable: string;
+} | {
+    function: string;
 };
 export type Position = "FIRST" | "NEXT" | {
     offset: number;
@@ -597,7 +609,13 @@ export type Schedule = {
  * @property {(options?: {max?: number, waitMs?: number, signal?: AbortSignal}) => Promise<Delivery[]>} take resolves as soon as
  *   there is a message, with up to `max` (1 unless set); empty if the node had none within `waitMs` (0 unless set). One at a time
  * @property {Promise<MpregError|null>} ended as for `consume`
+ * @property {boolean} truncated as for `consume`
  * @property {() => Promise<boolean>} close rejects an open take with MPREG-1005
+ */
+/**
+ * A consumer group, one of your persistent names, or a function that topics call.
+ *
+ * @typedef {{queue: string, group?: string} | {durable: string} | {function: string}} DurableReceiver
  */
 /**
  * A place in a stream. One outside the retained messages becomes the nearest, and the result has `adjusted: true`.
@@ -1084,14 +1102,15 @@ export declare class Mpreg {
      * Consumes from a queue. Each delivery is to be settled by `ack` or `nack`, unless `autoAck` is set; one whose callback
      * throws is rejected. A closed consumer may still settle its deliveries. `ended` resolves when the consumer ends: with null
      * if you closed or replaced it, with an error if its queue was deleted. In a stream, `from` is where a new group begins,
-     * `"NEXT"` unless set, and `start` is where the group stood.
+     * `"NEXT"` unless set, and `start` is where the group stood. `truncated` says that the group may lack messages, because it had
+     * expired or was a full orphan, also during a reconnection; `declare` prevents that.
      *
      * @param {string} queue
      * @param {(delivery: Delivery) => any} callback
      * @param {{consumer?: string, group?: string, prefetch?: number, autoAck?: boolean, from?: Position, selector?: string,
      *   keyAffinity?: boolean, longRetries?: boolean}} [options]
      * @returns {Promise<Registration & {request: (n: number) => Promise<any>, ended: Promise<MpregError|null>,
-     *   start?: {offset: number, adjusted: boolean}}>}
+     *   truncated: boolean, start?: {offset: number, adjusted: boolean}}>}
      */
     consume(queue: string, callback: (delivery: Delivery) => any, options?: {
         consumer?: string;
@@ -1105,11 +1124,26 @@ export declare class Mpreg {
     }): Promise<Registration & {
         request: (n: number) => Promise<any>;
         ended: Promise<MpregError | null>;
+        truncated: boolean;
         start?: {
             offset: number;
             adjusted: boolean;
         };
     }>;
+    /**
+     * Declares a receiver, so that it never expires and is no orphan. A missing group is created; a name or function must have
+     * been registered. The declaration belongs to your user, and outlasts this client.
+     *
+     * @param {DurableReceiver} receiver
+     */
+    declare(receiver: DurableReceiver): Promise<void>;
+    /**
+     * Ends your declaration. The receiver becomes an orphan, unless somebody else declares it.
+     *
+     * @param {DurableReceiver} receiver
+     * @returns {Promise<boolean>} whether you had declared it
+     */
+    undeclare(receiver: DurableReceiver): Promise<boolean>;
     /**
      * Starts a consumer that gets messages only while it takes them. An open take goes on after a reconnection.
      *

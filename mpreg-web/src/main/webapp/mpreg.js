@@ -259,7 +259,14 @@ export function inOrder(...commands) {
  * @property {(options?: {max?: number, waitMs?: number, signal?: AbortSignal}) => Promise<Delivery[]>} take resolves as soon as
  *   there is a message, with up to `max` (1 unless set); empty if the node had none within `waitMs` (0 unless set). One at a time
  * @property {Promise<MpregError|null>} ended as for `consume`
+ * @property {boolean} truncated as for `consume`
  * @property {() => Promise<boolean>} close rejects an open take with MPREG-1005
+ */
+
+/**
+ * A consumer group, one of your persistent names, or a function that topics call.
+ *
+ * @typedef {{queue: string, group?: string} | {durable: string} | {function: string}} DurableReceiver
  */
 
 /**
@@ -1346,14 +1353,15 @@ export class Mpreg {
    * Consumes from a queue. Each delivery is to be settled by `ack` or `nack`, unless `autoAck` is set; one whose callback
    * throws is rejected. A closed consumer may still settle its deliveries. `ended` resolves when the consumer ends: with null
    * if you closed or replaced it, with an error if its queue was deleted. In a stream, `from` is where a new group begins,
-   * `"NEXT"` unless set, and `start` is where the group stood.
+   * `"NEXT"` unless set, and `start` is where the group stood. `truncated` says that the group may lack messages, because it had
+   * expired or was a full orphan, also during a reconnection; `declare` prevents that.
    *
    * @param {string} queue
    * @param {(delivery: Delivery) => any} callback
    * @param {{consumer?: string, group?: string, prefetch?: number, autoAck?: boolean, from?: Position, selector?: string,
    *   keyAffinity?: boolean, longRetries?: boolean}} [options]
    * @returns {Promise<Registration & {request: (n: number) => Promise<any>, ended: Promise<MpregError|null>,
-   *   start?: {offset: number, adjusted: boolean}}>}
+   *   truncated: boolean, start?: {offset: number, adjusted: boolean}}>}
    */
   consume(queue, callback, options = {}) {
     return this.#consume({ op: "queue.consume", callback }, queue, options);
@@ -1373,9 +1381,13 @@ export class Mpreg {
       throw failure;
     }
     before?.resolve(null);
+    this.#noteGap(consumer, reply);
     return {
       id,
       ended,
+      get truncated() {
+        return consumer.truncated === true;
+      },
       start: reply.offset === undefined ? undefined : { offset: reply.offset, adjusted: reply.adjusted },
       request: (n) => this.request("credit", { consumer: id, n }),
       close: async () => {
@@ -1388,6 +1400,34 @@ export class Mpreg {
         return true;
       },
     };
+  }
+
+  /* `take` and most callers never look at the flag. */
+  #noteGap(consumer, reply) {
+    if (reply.truncated) {
+      consumer.truncated = true;
+      console.warn(`MPREG: a group of queue '${consumer.fields.queue}' may have missed messages; declare it`);
+    }
+  }
+
+  /**
+   * Declares a receiver, so that it never expires and is no orphan. A missing group is created; a name or function must have
+   * been registered. The declaration belongs to your user, and outlasts this client.
+   *
+   * @param {DurableReceiver} receiver
+   */
+  async declare(receiver) {
+    await this.request("declaration.put", receiver);
+  }
+
+  /**
+   * Ends your declaration. The receiver becomes an orphan, unless somebody else declares it.
+   *
+   * @param {DurableReceiver} receiver
+   * @returns {Promise<boolean>} whether you had declared it
+   */
+  async undeclare(receiver) {
+    return (await this.request("declaration.remove", receiver)).removed;
   }
 
   /**
@@ -1407,7 +1447,15 @@ export class Mpreg {
       consumer.over = failure ?? new MpregError("MPREG-1005", `pull consumer '${id}' is closed`);
       consumer.round?.end(null);
     });
-    return { id, ended, close, take: (terms) => this.#take(consumer, terms) };
+    return {
+      id,
+      ended,
+      close,
+      get truncated() {
+        return consumer.truncated === true;
+      },
+      take: (terms) => this.#take(consumer, terms),
+    };
   }
 
   /**
@@ -2373,7 +2421,11 @@ export class Mpreg {
         fields: temporary.fields,
         placed: () => temporary.closed && this.#deleteTemporary(temporary.fields.queue).catch(() => {}),
       })),
-      ...of(this.#consumers, ({ op, fields }) => ({ op, fields })),
+      ...of(this.#consumers, (consumer) => ({
+        op: consumer.op,
+        fields: consumer.fields,
+        placed: (reply) => this.#noteGap(consumer, reply),
+      })),
       ...of(this.#functions, (provided) => ({
         op: "rpc.register",
         fields: provided.fields,

@@ -251,7 +251,7 @@ test("counters and fences beyond 2^53 are exact, and other frames are read as be
   }
 });
 
-test("each method of locks, counters and schedules is one operation", async (t) => {
+test("each method of locks, counters, declarations and schedules is one operation", async (t) => {
   const { it, mpreg, script, result } = await start(t);
   const nightly = { schedule: "s", cron: "0 3 * * *", queue: "q" };
   for (const [call, op, fields, reply, expected] of [
@@ -260,6 +260,8 @@ test("each method of locks, counters and schedules is one operation", async (t) 
     [() => mpreg.counter("c").add(5n), "counter.add", { counter: "c", by: 5 }, { value: 6 }, 6],
     [() => mpreg.counter("c").get(), "counter.get", { counter: "c" }, { value: 6 }, 6],
     [() => mpreg.counter("c").remove(), "counter.remove", { counter: "c" }, { removed: true }, true],
+    [() => mpreg.declare({ queue: "q", group: "g" }), "declaration.put", { queue: "q", group: "g" }, {}],
+    [() => mpreg.undeclare({ durable: "n" }), "declaration.remove", { durable: "n" }, { removed: true }, true],
     [() => mpreg.putSchedule(nightly), "schedule.put", nightly, { created: true }, true],
     [() => mpreg.pauseSchedule("s"), "schedule.pause", { schedule: "s" }, {}],
     [() => mpreg.resumeSchedule("s"), "schedule.resume", { schedule: "s" }, {}],

@@ -303,6 +303,14 @@ test("a consumer of edition 0.5 asks for long retries, which an older node canno
   await older.consume("q", () => {}, { longRetries: false });
 });
 
+test("a consumer learns that its group had expired", async (t) => {
+  const warn = t.mock.method(console, "warn", () => {});
+  const mpreg = await node({ hello: ({ features }) => ({ features }), "queue.pull": () => ({ truncated: true }) }).connect();
+  assert.equal((await mpreg.consume("q", () => {})).truncated, false);
+  assert.equal((await mpreg.openPull("q")).truncated, true);
+  assert.equal(warn.mock.callCount(), 1);
+});
+
 test("a consumer of a stream knows its start, and where each delivery stands", async () => {
   const it = node({
     hello: ({ features }) => ({ features }),

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.declaration.DurableReceiver;
 import io.mpreg.api.monitor.Alert;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
@@ -23,6 +26,9 @@ import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.test.ClusterNode;
 import io.mpreg.test.TestCluster;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Startup;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
@@ -212,6 +218,42 @@ class RenamedReceiversTest {
         cluster.advance(Duration.ofSeconds(1));
         all.forEach(one -> one.close());
         return all.stream().map(one -> one.truncated()).toList();
+    }
+
+    @Singleton
+    static class InCode {
+        @Inject MpregClient mpreg;
+
+        void start(@Observes Startup event) {
+            mpreg.declarations().declare(DurableReceiver.group("orders", "old"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void codeThatDeclaresAtItsStartTakesTheGroupOver(int nodes) {
+        start(nodes, "0.5", "auto");
+        cluster.nodes().forEach(node -> node.restartWith(Renamed.class, InCode.class));
+        cluster.nodes().forEach(node -> node.restartWith(Renamed.class));
+
+        assertThat(orphans()).extracting(Alert::subject).hasSize(2).doesNotContain("orders");
+        send(0, 3);
+        assertThatThrownBy(() -> send(3, 4)).hasMessageContaining("capacity");
+    }
+
+    @Test
+    void theRegularConsumerOfAnOrphanMissesNothingThroughACrash() {
+        start(1, "0.5", "");
+        cluster.node("a").restartWith(Renamed.class);
+        cluster.client().queues().openPull(ConsumerSpec.of("orders").group("old"), Integer.class);
+        cluster.advance(SOON.multipliedBy(2));
+        send(0, 3);
+
+        cluster.node("a").kill();
+        cluster.node("a").restart();
+
+        assertThat(orphans()).extracting(Alert::subject).contains("orders");
+        assertThatThrownBy(() -> send(3, 4)).hasMessageContaining("capacity");
     }
 
     @Test

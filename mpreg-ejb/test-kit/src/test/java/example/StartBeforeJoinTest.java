@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.declaration.DurableReceiver;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.route.MpregBinding;
+import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.spi.EarlyDeclarer;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -112,6 +114,29 @@ class StartBeforeJoinTest {
         publish("shop.opened");
         join();
         assertThat(heard).containsExactlyInAnyOrder("billing", "archive", "audit");
+    }
+
+    @Test
+    void aDeclarationInCodeWaitsForTheJoin() {
+        List<DurableReceiver> all =
+                List.of(
+                        DurableReceiver.function("tax"),
+                        DurableReceiver.group("orders", "billing"),
+                        DurableReceiver.name("audit"));
+        mpreg.rpc().register(FunctionSpec.named("tax").topics("shop.#"), call -> 1);
+        mpreg.declarations().declare(all.getFirst());
+        mpreg.queues().create(QueueSpec.named("orders"));
+        mpreg.topics()
+                .subscribe(
+                        SubscriptionSpec.of("shop.#").durable("audit").persistent(true),
+                        String.class,
+                        message -> {});
+        all.forEach(mpreg.declarations()::declare);
+
+        join();
+        cluster.advance(Duration.ofMinutes(1));
+
+        assertThat(all).allMatch(mpreg.declarations()::remove);
     }
 
     @Test

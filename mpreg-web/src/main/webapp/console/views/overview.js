@@ -17,6 +17,7 @@ const SINCE = / \(since \S+\)$/;
 function remedy({ alert, subjectKind, subject }) {
   if (alert === "workflow_misfit") return href("workflows");
   if (alert === "workflow_stuck") return href("workflows", "", { stuck: true });
+  if (alert === "expiring" && subject.startsWith("mpreg.")) return href("queues", "", { own: true });
   const pages = {
     queue: href("queues", subject),
     schedule: href("schedules", subject),

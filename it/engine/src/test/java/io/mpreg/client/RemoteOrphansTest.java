@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.declaration.DurableReceiver;
 import io.mpreg.api.edition.Edition;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.spi.ApplicationDeclarer;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -70,6 +73,27 @@ class RemoteOrphansTest {
 
         assertThat(hasOrphanAfter(Duration.ofMinutes(4))).isFalse();
         assertThat(hasOrphanAfter(Duration.ofMinutes(2))).isTrue();
+    }
+
+    @Test
+    void aConsumerLearnsOfAGapAndThenDeclaresItsGroup() {
+        DurableReceiver group = DurableReceiver.group("q", "g");
+        RecordedClient worker = connect("0.5");
+        worker.client().queues().create(QueueSpec.named("q"));
+        worker.client().declarations().declare(DurableReceiver.group("q", "other"));
+        ConsumerSpec spec = ConsumerSpec.of("q").group("g");
+        worker.client().queues().consume(spec, String.class, one -> {}).close();
+        nodes.time().skip(Duration.ofHours(25));
+        nodes.time().advance(Duration.ofMinutes(1));
+
+        try (var pull = worker.client().queues().openPull(spec, String.class)) {
+            assertThat(pull.truncated()).isTrue();
+        }
+        worker.client().declarations().declare(group);
+
+        assertThat(worker.client().declarations().remove(group)).isTrue();
+        assertThat(worker.client().declarations().remove(group)).isFalse();
+        assertThat(hasOrphanAfter(Duration.ofSeconds(6))).isTrue();
     }
 
     @Tag("slow")

@@ -7,6 +7,7 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.counter.CounterClient;
+import io.mpreg.api.declaration.DeclarationClient;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.lock.LockClient;
@@ -31,6 +32,7 @@ import io.mpreg.client.link.Connector;
 import io.mpreg.client.lock.RemoteCounters;
 import io.mpreg.client.lock.RemoteLeases;
 import io.mpreg.client.monitor.RemoteMonitor;
+import io.mpreg.client.queue.RemoteDeclarations;
 import io.mpreg.client.queue.RemoteQueues;
 import io.mpreg.client.queue.RemoteReplicas;
 import io.mpreg.client.request.Request;
@@ -208,6 +210,11 @@ final class ProtocolClient implements RemoteMpregClient {
     @Override
     public FederationClient federation() {
         return new RemoteFederation(connection);
+    }
+
+    @Override
+    public DeclarationClient declarations() {
+        return new RemoteDeclarations(connection);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.mpreg.api;
 
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.counter.CounterClient;
+import io.mpreg.api.declaration.DeclarationClient;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.lock.LockClient;
@@ -159,6 +160,17 @@ public interface MpregClient {
     default ScheduleClient schedules() {
         throw MpregException.of(
                 ErrorCode.BAD_REQUEST, "this client's node has no schedules; upgrade the node");
+    }
+
+    /**
+     * Returns the client that declares the consumer groups, persistent names and functions by topic
+     * that code registers, so that they never expire.
+     *
+     * @since 0.6
+     */
+    default DeclarationClient declarations() {
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST, "this client's node has no declarations; upgrade the node");
     }
 
     /**

@@ -47,6 +47,23 @@ class CheckCausesTest extends ScriptedNode {
     }
 
     @Test
+    void receiversThatAreAboutToExpireAreOnlyANote() {
+        replies.clear();
+        replies.addAll(
+                List.of(
+                        "{'status':'HEALTHY'}",
+                        "{'items':[{'alert':'expiring','severity':'WARNING','message':'g goes'}]}",
+                        "{'totals':{}}",
+                        "{}",
+                        "{}"));
+
+        Result result = run("check");
+
+        assertThat(result.exit()).as(result.out()).isZero();
+        assertThat(result.err()).contains("g goes");
+    }
+
+    @Test
     void theJsonKeepsItsMessage() {
         assertThat(run("--json", "check").out()).contains('"' + REASONS + '"', "NO_MAJORITY");
     }

@@ -7,7 +7,9 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.declaration.DurableReceiver;
 import io.mpreg.api.monitor.Alert;
+import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,7 +75,7 @@ class ReceiverLifeTest {
                 .declareReceivers("test", List.of(receivers));
     }
 
-    private Registration consume(String group) {
+    private Consumer consume(String group) {
         return queues.consume(
                 ConsumerSpec.of("q").group(group).autoAck(true), Integer.class, delivery -> {});
     }
@@ -159,17 +162,76 @@ class ReceiverLifeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 1", "60, 0"})
-    void onlyAConsumerThatStaysTakesOverAGroupThatWasGivenUp(int seconds, int orphans) {
+    @CsvSource({"2, false", "90, true"})
+    void onlyARegularConsumerOfAnOrphanIsWaitedFor(int seconds, boolean refuses) {
         start("0.5", "");
         declare("group q g");
         Registration last = consume("g");
-
         declare();
+
         node.advance(Duration.ofSeconds(seconds));
         last.close();
 
-        assertThat(alerts("orphan")).hasSize(orphans);
+        assertThat(alerts("orphan")).hasSize(1);
+        if (refuses) {
+            assertThatThrownBy(() -> send(5)).hasMessageContaining("capacity");
+            node.advance(Duration.ofMinutes(4));
+        }
+        send(5);
+    }
+
+    @Test
+    void codeThatReplacesAnAnnotatedConsumerKeepsItsBackPressureWhileItIsAttached() {
+        orphanBoth();
+        try (var slow = queues.openPull(ConsumerSpec.of("q").group("g"), Integer.class)) {
+            assertThatThrownBy(() -> send(5)).hasMessageContaining("capacity");
+            assertThat(slow.truncated()).isFalse();
+            assertThat(alerts("orphan")).contains("q");
+        }
+    }
+
+    /** Registers a receiver of each kind that a timer deletes, and says which have a gap. */
+    private List<Boolean> visitAll() {
+        node.client().rpc().register(FunctionSpec.named("f").topics("t"), call -> 1).close();
+        try (Consumer group = consume("g");
+                Subscription name = subscribe();
+                Subscription inMemory =
+                        node.client()
+                                .topics()
+                                .subscribe(
+                                        SubscriptionSpec.of("t").durable("m"),
+                                        Integer.class,
+                                        message -> {})) {
+            node.settle();
+            return List.of(group.truncated(), name.truncated(), inMemory.truncated());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void whatCodeDoesNotDeclareIsAnnouncedAndLearnsOfItsGap(boolean declared) {
+        start("0.5", "");
+        visitAll();
+        if (declared) {
+            Stream.of(
+                            DurableReceiver.group("q", "g"),
+                            DurableReceiver.name("n"),
+                            DurableReceiver.function("f"))
+                    .forEach(node.client().declarations()::declare);
+        }
+
+        node.advance(Duration.ofHours(13));
+        assertThat(alerts("expiring"))
+                .isEqualTo(
+                        declared
+                                ? List.of("mpreg.durable.app-test")
+                                : List.of("mpreg.durable.app-test", "mpreg.durable.function", "q"));
+        node.advance(Duration.ofHours(13));
+
+        assertThat(alerts("expiring")).isEmpty();
+        assertThat(queues.list()).hasSize(declared ? 3 : 1);
+        assertThat(visitAll()).containsExactly(!declared, !declared, true);
+        assertThat(visitAll()).containsOnly(false);
     }
 
     @ParameterizedTest
@@ -196,7 +258,7 @@ class ReceiverLifeTest {
     }
 
     @Test
-    void codeThatTakesAnOrphanLearnsOfTheGapOnceAndMissesNoMore() {
+    void codeThatReadsAnOrphanLearnsOfTheGapAndAdoptsItOnlyByADeclaration() {
         orphanBoth();
         publish(5);
         for (boolean truncated : List.of(true, false)) {
@@ -206,6 +268,17 @@ class ReceiverLifeTest {
             }
         }
         consume("g").close();
+        send(5);
+        assertThat(alerts("orphan")).containsExactly(NAME, "q");
+        publish(5);
+        try (Consumer next = consume("g")) {
+            assertThat(next.truncated()).isTrue();
+            node.settle();
+        }
+
+        node.client().declarations().declare(DurableReceiver.group(NAME, ""));
+        node.client().declarations().declare(DurableReceiver.group("q", "g"));
+
         assertThat(alerts("orphan")).isEmpty();
         assertThatThrownBy(() -> publish(5)).hasMessageContaining("capacity");
         assertThatThrownBy(() -> send(5)).hasMessageContaining("capacity");

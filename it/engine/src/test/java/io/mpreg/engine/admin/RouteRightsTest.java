@@ -61,6 +61,8 @@ class RouteRightsTest extends RestFixture {
             operator | cancel on f | POST /workflows/w/decide {'decision':'EDIT','step':'s','args':[1]}
             operator | call on f | POST /workflows/w/decide {'decision':'EDIT','step':'s','args':[2]}
             client | consume on q | POST /queues/q/receive {'group':'workers'}
+            client | consume on q | POST /declarations {'queue':'q','group':'workers'}
+            client | consume on q | POST /declarations/remove {'queue':'q','group':'workers'}
             client | consume on q | POST /queues/q/ack {'receipts':[]}
             client | consume on q | POST /queues/q/reject {'receipts':[]}
             client | consume on q | POST /queues/q/extend {'receipts':[],'ms':1}

@@ -6,6 +6,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.declaration.DurableReceiver;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
@@ -78,6 +79,39 @@ enum StoredThing {
         @Override
         void check(RegistrySteps lab) {
             checkBothGroups(lab);
+        }
+    },
+    DECLARED_GROUP {
+        /* Without its declaration, the empty group expires in the columns that take a week. */
+        @Override
+        void store(RegistrySteps lab) {
+            lab.at("a").create(QueueSpec.named(queue()));
+            for (String group : List.of("first", "second")) {
+                lab.application("a").declarations().declare(DurableReceiver.group(queue(), group));
+            }
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            lab.send("b", queue(), QueueMessage.of(0));
+            for (String group : List.of("first", "second")) {
+                assertThat(lab.drain("b", queue(), group)).containsExactly(0);
+                assertThat(removeDeclaration(lab, DurableReceiver.group(queue(), group))).isTrue();
+            }
+        }
+    },
+    DECLARED_NAME {
+        @Override
+        void store(RegistrySteps lab) {
+            lab.collect("a", queue(), queue());
+            lab.application("a").declarations().declare(DurableReceiver.name(queue()));
+        }
+
+        @Override
+        void check(RegistrySteps lab) {
+            lab.publish("b", queue(), 0);
+            assertThat(lab.collect("b", queue(), queue())).containsExactly(0);
+            assertThat(removeDeclaration(lab, DurableReceiver.name(queue()))).isTrue();
         }
     },
     STREAM {
@@ -474,6 +508,10 @@ enum StoredThing {
 
     static List<Integer> numbers(int count) {
         return IntStream.range(0, count).boxed().toList();
+    }
+
+    static boolean removeDeclaration(RegistrySteps lab, DurableReceiver receiver) {
+        return lab.blocking(() -> lab.application("b").declarations().remove(receiver));
     }
 
     void readWithOneOfTwoGroups(RegistrySteps lab) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
+import io.mpreg.api.declaration.DurableReceiver;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
@@ -94,6 +95,7 @@ public class Desk {
                                 replyTopic(),
                                 String.class,
                                 reply -> ledger.alertAcknowledged(requireNonNull(reply.body()))));
+        mpreg.declarations().declare(DurableReceiver.group(ALERTS, ""));
         open.push(mpreg.queues().consume(ALERTS, Quake.class, this::alert));
         open.push(mpreg.queues().consume(archive.fromTheStart(), Quake.class, this::receive));
     }

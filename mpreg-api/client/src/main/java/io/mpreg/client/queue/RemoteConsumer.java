@@ -68,6 +68,7 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
     private final AtomicBoolean open = new AtomicBoolean(true);
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
     private volatile Optional<StreamStart> start = Optional.empty();
+    private volatile boolean truncated;
 
     RemoteConsumer(
             String id,
@@ -103,6 +104,22 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
     /** Takes the reply to the first request. */
     void started(Fields reply) {
         start = ConsumerForms.CONSUME.reply().read(reply).start();
+        noteGap(reply);
+    }
+
+    private void noteGap(Fields reply) {
+        if (reply.flag(ConsumerForms.TRUNCATED)) {
+            truncated = true;
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} may have missed messages, because its group was deleted as unused or was a full orphan; declare the group",
+                    name());
+        }
+    }
+
+    @Override
+    public boolean truncated() {
+        return truncated;
     }
 
     @Override
@@ -115,6 +132,7 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
         long link = connection.epoch();
         return NewerOptions.whenHeeded(
                         connection, spec, longRetries, () -> connection.requestEarly(request()))
+                .thenAccept(this::noteGap)
                 .exceptionallyCompose(
                         failure -> {
                             MpregException why = ClientFailures.unwrapped(failure);
@@ -143,6 +161,7 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
                             if (open.get() && connection.epoch() == link) {
                                 connection
                                         .request(request().onLink(link))
+                                        .thenAccept(this::noteGap)
                                         .whenComplete(
                                                 (done, failure) -> tried(link, left, failure));
                             }

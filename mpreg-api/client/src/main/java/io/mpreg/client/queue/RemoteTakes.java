@@ -62,6 +62,11 @@ final class RemoteTakes<T> implements TakeSource {
     }
 
     @Override
+    public boolean truncated() {
+        return consumer.truncated();
+    }
+
+    @Override
     public CompletionStage<Void> ended() {
         return consumer.ended();
     }

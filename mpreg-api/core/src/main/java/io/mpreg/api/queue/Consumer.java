@@ -32,6 +32,18 @@ public interface Consumer extends Registration {
     }
 
     /**
+     * Returns whether its group may lack messages from before this consumer's start or last
+     * reconnection: the group was deleted as unused, or was a full orphan. Only the first consumer
+     * after a deletion is told. A {@linkplain io.mpreg.api.MpregClient#declarations declared} group
+     * has no such gap.
+     *
+     * @since 0.6
+     */
+    default boolean truncated() {
+        return false;
+    }
+
+    /**
      * Allows that many more unsettled deliveries, beyond its prefetch.
      *
      * @param deliveries at least 1

@@ -31,4 +31,9 @@ public interface TakeSource extends Registration {
 
     /** Signals that the calling thread is about to wait for a condition. */
     default void beforeBlocking(BooleanSupplier arrived) {}
+
+    /** Works like {@link io.mpreg.api.queue.Consumer#truncated}. */
+    default boolean truncated() {
+        return false;
+    }
 }

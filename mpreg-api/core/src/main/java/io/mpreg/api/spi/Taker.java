@@ -100,6 +100,11 @@ public final class Taker<T> implements PullConsumer<T> {
     }
 
     @Override
+    public boolean truncated() {
+        return source.truncated();
+    }
+
+    @Override
     public CompletionStage<Void> ended() {
         return source.ended();
     }

@@ -49,6 +49,9 @@ public final class ConsumerForms {
      */
     public static final String LONG_RETRIES = "longRetries";
 
+    /** The flag in a reply that has the value of {@code Consumer.truncated}. */
+    public static final String TRUNCATED = "truncated";
+
     /** The fields of a rejection. */
     public static final Form<Refusal> REFUSAL =
             Form.builder(Refusal.class)

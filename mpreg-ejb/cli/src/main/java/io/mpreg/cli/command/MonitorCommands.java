@@ -13,6 +13,7 @@ import io.mpreg.cli.terminal.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Parameters;
 /** The commands {@code timeline}, {@code events}, {@code config} and {@code check}. */
 public final class MonitorCommands extends BaseCommand {
     private static final int MAX_REASONS = 5;
+    private static final int MAX_ALERTS = 1_000;
     private static final Table EVENTS =
             new Table()
                     .time("time", "timestamp")
@@ -178,9 +180,13 @@ public final class MonitorCommands extends BaseCommand {
                             "");
                 }
                 Row health = rest().get("health");
-                List<Row> alerts =
-                        rest().list("alerts", Row.of("sort", "severity"), MAX_REASONS + 1)
-                                .rows("items");
+                Map<Boolean, List<Row>> byNotice =
+                        rest()
+                                .list("alerts", Row.of("sort", "severity"), MAX_ALERTS)
+                                .rows("items")
+                                .stream()
+                                .collect(Collectors.partitioningBy(MonitorCommands::isNotice));
+                List<Row> alerts = byNotice.getOrDefault(false, List.of());
                 Row totals = rest().get("overview").row("totals");
                 CheckState state =
                         Stream.concat(
@@ -203,6 +209,9 @@ public final class MonitorCommands extends BaseCommand {
                                 healthy ? "all healthy" : reasons(health, alerts),
                                 found,
                                 figures);
+                byNotice.getOrDefault(true, List.of()).stream()
+                        .limit(MAX_REASONS)
+                        .forEach(alert -> terminal.note(alert.text("message")));
                 if (!found.lacksMajority()) {
                     FailoverNotes.of(rest()).forEach(terminal::note);
                 }
@@ -263,6 +272,11 @@ public final class MonitorCommands extends BaseCommand {
                         .toList();
         return all.stream().limit(MAX_REASONS).collect(Collectors.joining("; "))
                 + (all.size() > MAX_REASONS ? "; and more, see mpreg alert ls" : "");
+    }
+
+    /* Groups and names that are meant to be short-lived expire in a healthy cluster too. */
+    private static boolean isNotice(Row alert) {
+        return alert.text("alert").equals("expiring") && alert.text("severity").equals("WARNING");
     }
 
     private static CheckState state(String status) {

@@ -4,6 +4,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.Message;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.declaration.DurableReceiver;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
@@ -193,6 +194,9 @@ public final class QueueMessageCommands extends BaseCommand {
                 description = "Where a new group of a stream begins: " + PositionText.FORMS + ".")
         Optional<StreamPosition> from = Optional.empty();
 
+        @Option(names = "--declare", description = "Declares the group, so that it never expires.")
+        boolean declare;
+
         @Mixin MessageStream stream = new MessageStream();
 
         @Override
@@ -203,11 +207,18 @@ public final class QueueMessageCommands extends BaseCommand {
             spec = group.map(spec::group).orElse(spec);
             spec = from.map(spec::from).orElse(spec);
             spec = stream.selector.map(spec::selector).orElse(spec);
+            if (declare) {
+                client().declarations().declare(DurableReceiver.group(queue, group.orElse("")));
+            }
             try (Consumer consumer =
                     client().queues().<Payload>consume(spec, Payload.class, this::take)) {
                 consumer.start()
                         .filter(StreamStart::adjusted)
                         .ifPresent(start -> terminal.note(StreamCommands.adjusted(start.offset())));
+                if (consumer.truncated()) {
+                    terminal.note(
+                            "The group may have missed messages, because it had expired or was a full orphan; --declare keeps it.");
+                }
                 stream.print(terminal, consumer.ended(), Payloads::text);
             }
             return 0;

@@ -37,6 +37,9 @@ import java.util.stream.Stream;
  * has not started again, or has lost a connection after five minutes
  * </pre>
  *
+ * <p>Code and HTTP workers {@link #claim} single receivers for their user. Such a claim is that of
+ * an application that never runs, so no review ends it, not even at a node of 0.5.0.
+ *
  * <p><b>Threads.</b> Thread-safe. One {@link #review} runs at a time.
  */
 public final class DeclaredReceivers {
@@ -54,7 +57,11 @@ public final class DeclaredReceivers {
 
     private record Keys(List<String> keys) {}
 
-    private record Site(String application, String node) {}
+    private record Site(String application, String node) {
+        static Site of(String owner) {
+            return new Site(ReceiverKeys.OWNER + owner, "");
+        }
+    }
 
     private record Sites(List<Site> sites) {
         static final Sites NONE = new Sites(List.of());
@@ -140,14 +147,7 @@ public final class DeclaredReceivers {
                             + " characters; connect some to another node",
                     MAX_CHARACTERS);
         }
-        long added = instance.receivers.stream().filter(one -> stored.find(one).isEmpty()).count();
-        if (added > 0 && stored.keys().size() + added > MAX_RECEIVERS) {
-            throw MpregLimitException.of(
-                    "the cluster would have more than "
-                            + MAX_RECEIVERS
-                            + " declared receivers; delete the queues of unused ones",
-                    MAX_RECEIVERS);
-        }
+        checkRoom(instance.receivers);
         // Equal instances count once, so they share one object.
         Instance before =
                 instances.put(
@@ -159,6 +159,17 @@ public final class DeclaredReceivers {
         announce(instance.application);
         if (before != null) {
             announce(before.application);
+        }
+    }
+
+    private void checkRoom(List<String> receivers) {
+        long added = receivers.stream().filter(one -> stored.find(one).isEmpty()).count();
+        if (added > 0 && stored.keys().size() + added > MAX_RECEIVERS) {
+            throw MpregLimitException.of(
+                    "the cluster would have more than "
+                            + MAX_RECEIVERS
+                            + " declared receivers; delete the queues of unused ones",
+                    MAX_RECEIVERS);
         }
     }
 
@@ -236,9 +247,39 @@ public final class DeclaredReceivers {
         return stored.find(receiver).filter(Sites.NONE::equals).isPresent();
     }
 
-    /** Treats a receiver that was given up as one that has never been declared. */
-    public void adopt(String receiver) {
-        stored.change(receiver, present -> present.filter(by -> !by.sites.isEmpty()));
+    /** Adds the claim of an owner, as {@link Caller#owner} names it. It blocks if that is new. */
+    public void claim(String receiver, String owner) {
+        Site site = Site.of(owner);
+        if (sites(receiver).contains(site)) {
+            return;
+        }
+        checkRoom(List.of(receiver));
+        stored.update(
+                receiver,
+                present -> {
+                    Sites next = present.orElse(Sites.NONE).with(site);
+                    if (!next.sites.contains(site)) {
+                        throw MpregLimitException.of(
+                                "the receiver has "
+                                        + MAX_CLAIMS
+                                        + " declarations, which is the limit",
+                                MAX_CLAIMS);
+                    }
+                    return Optional.of(next);
+                });
+    }
+
+    /** Ends the claim of an owner, and returns whether there was one. It blocks. */
+    public boolean release(String receiver, String owner) {
+        return stored.update(receiver, present -> present.map(by -> by.without(Site.of(owner))));
+    }
+
+    /** Returns the owners that have made a {@link #claim}. */
+    public List<String> owners(String receiver) {
+        return applications(receiver).stream()
+                .filter(application -> application.startsWith(ReceiverKeys.OWNER))
+                .map(application -> application.substring(ReceiverKeys.OWNER.length()))
+                .toList();
     }
 
     /**

@@ -147,7 +147,8 @@ public final class DeclaredTopics {
         List<String> all = receivers.applications(use.receiver);
         return stored.find(use.receiver)
                 .flatMap(holders -> holders.of(pattern))
-                .or(() -> all.stream().findFirst())
+                // An operator who keeps the receiver of another holds none of its topics.
+                .or(() -> all.stream().filter(one -> !one.equals(ReceiverKeys.OWNER)).findFirst())
                 .filter(all::contains);
     }
 

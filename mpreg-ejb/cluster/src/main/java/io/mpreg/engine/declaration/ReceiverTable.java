@@ -57,6 +57,21 @@ public final class ReceiverTable<V> {
         return Collections.unmodifiableSet(records.keySet());
     }
 
+    /** Changes a record for a client, and returns whether that was a change. It blocks. */
+    boolean update(String key, UnaryOperator<Optional<V>> edit) {
+        return registry.await(maintain(key, edit)).changed();
+    }
+
+    private CompletableFuture<Registry.Update> maintain(
+            String key, UnaryOperator<Optional<V>> edit) {
+        return registry.maintain(
+                kind,
+                key,
+                stored ->
+                        edit.apply(stored.map(Definition::value).map(form::fromBytes))
+                                .map(form::toBytes));
+    }
+
     /**
      * Starts a change, and yields whether the record has it. The result never fails.
      *
@@ -70,12 +85,7 @@ public final class ReceiverTable<V> {
         if (registry.decider().isEmpty() || !changing.add(key)) {
             return CompletableFuture.completedFuture(false);
         }
-        return registry.maintain(
-                        kind,
-                        key,
-                        stored ->
-                                edit.apply(stored.map(Definition::value).map(form::fromBytes))
-                                        .map(form::toBytes))
+        return maintain(key, edit)
                 .handle(
                         (done, failure) -> {
                             changing.remove(key);

@@ -69,6 +69,17 @@ public enum AlertType {
      * missed messages.
      */
     ORPHAN("queue", Unit.COUNT, 1, 2, "Queue '{subject}' collects for a receiver that is gone"),
+    /**
+     * The groups of a queue, or the names and functions of an owner, that have been unused for half
+     * the time after which they are deleted, for at most 20 subjects. A warning does not fail
+     * {@code mpreg check}.
+     */
+    EXPIRING(
+            "queue",
+            Unit.COUNT,
+            1,
+            AlertSettings.OFF,
+            "Unused receivers of '{subject}' are about to be deleted"),
     /** A stream's files with unreadable messages. */
     DAMAGED_FILES(
             "queue",

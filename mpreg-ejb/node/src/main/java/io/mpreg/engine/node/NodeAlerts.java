@@ -9,6 +9,7 @@ import io.mpreg.api.replica.ReplicaGroup;
 import io.mpreg.engine.alert.AlertType;
 import io.mpreg.engine.alert.Alerts;
 import io.mpreg.engine.alert.CounterGrowth;
+import io.mpreg.engine.alert.ExpiryNotice;
 import io.mpreg.engine.alert.StreamWatch;
 import io.mpreg.engine.consensus.spi.StoreCondition;
 import io.mpreg.engine.journal.spi.JournalState;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,6 +94,12 @@ final class NodeAlerts implements AutoCloseable {
                                                         one.queue(),
                                                         one.missing() ? 2 : 1,
                                                         one.text())));
+        alerts.watch(
+                readings ->
+                        ExpiryNotice.report(
+                                Stream.concat(
+                                        orphans.expiring().stream(), systems.exchange().expiring()),
+                                readings));
         alerts.watchNamed(
                 AlertType.LEADER_MISSING, () -> describe(systems.replicas().leaderless()));
         alerts.watchNamed(

@@ -4,6 +4,7 @@ import io.mpreg.api.Attachment;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.declaration.DeclarationClient;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.lock.LockClient;
@@ -184,6 +185,11 @@ final class NodeClient implements SessionClient {
         } else {
             systems.declarations().receivers().lose(context);
         }
+    }
+
+    @Override
+    public DeclarationClient declarations() {
+        return systems.queues().declarations().client(context);
     }
 
     @Override

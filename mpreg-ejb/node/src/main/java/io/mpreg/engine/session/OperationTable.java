@@ -17,6 +17,7 @@ import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.lock.LockOperations;
 import io.mpreg.engine.session.queue.ConsumerOperations;
+import io.mpreg.engine.session.queue.DeclarationOperations;
 import io.mpreg.engine.session.queue.MessageOperations;
 import io.mpreg.engine.session.queue.QueueOperations;
 import io.mpreg.engine.session.queue.SendOperations;
@@ -73,6 +74,7 @@ public final class OperationTable {
         ReplicaOperations.operations(client.on(SessionClient::replicas));
         ScheduleOperations.operations(client.on(SessionClient::schedules));
         ScheduleOperations.declarations(session);
+        DeclarationOperations.operations(client.on(SessionClient::declarations));
         RouteOperations.operations(client);
         MonitorOperations.operations(all);
         ClusterOperations.operations(client);

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.alert.ExpiryNotice;
 import io.mpreg.engine.declaration.DeclaredTopics;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -381,5 +382,12 @@ public final class Exchange implements AutoCloseable {
             shared.platform.workers().execute(publisher::sweep);
             sweepLater();
         }
+    }
+
+    /** Returns the durable names and functions of this node that are about to be deleted. */
+    public Stream<ExpiryNotice> expiring() {
+        return Stream.concat(
+                durables.expiring(PersistentNames::subject).stream(),
+                persistent.stream().flatMap(names -> names.expiring().stream()));
     }
 }

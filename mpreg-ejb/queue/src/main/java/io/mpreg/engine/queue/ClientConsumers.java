@@ -20,6 +20,7 @@ import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.SendTerms;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
+import io.mpreg.engine.queue.spi.client.NameStanding;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.NodeTakes;
@@ -30,6 +31,7 @@ import java.lang.reflect.Type;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The starts of one client's consumers, with the checks of their options and permissions.
@@ -38,13 +40,15 @@ import java.util.function.Function;
  *
  * @param admission refuses the name of a queue that the client may not use
  * @param scope attaches a consumer in the place of the client's earlier one with its id
+ * @param standing knows the gaps of groups
  */
 record ClientConsumers(
         QueueContext shared,
         ClientContext context,
         Completions completions,
         Consumer<String> admission,
-        Function<ConsumerRequest, NodeConsumer> scope) {
+        Function<ConsumerRequest, NodeConsumer> scope,
+        Supplier<NameStanding> standing) {
 
     <T> NodeConsumer consume(ConsumerSpec spec, Type type, DeliveryListener<T> listener) {
         return attach(spec, type, sink(listener), client(hasLongRetries(listener)));
@@ -144,6 +148,9 @@ record ClientConsumers(
                                 listener));
         Permissions permissions = context.permissions();
         String queue = spec.queue();
+        if (standing.get().takeGap(queue, spec.group().orElse(""))) {
+            consumer.noteGap();
+        }
         // End the consumer if its permission is revoked. A temporary queue needs no such watch: the
         // whole queue is deleted then, which ends its consumers.
         if (!TemporaryQueue.isTemporary(queue)) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +22,7 @@ final class ExpiredNames {
     private static final System.Logger LOG = System.getLogger(ExpiredNames.class.getName());
 
     // The limits of what every node keeps on its heap. The oldest entry goes first.
-    private static final int MAX_NAMES = 10_000;
+    static final int MAX_NAMES = 10_000;
     private static final int MAX_NODES = 64;
 
     private record Expiry(long millis, List<String> nodes) {
@@ -30,8 +31,8 @@ final class ExpiredNames {
 
     private final ReceiverTable<Expiry> stored;
 
-    ExpiredNames(Registry registry) {
-        this.stored = new ReceiverTable<>(registry, "expired-name", Form.of(Expiry.class));
+    ExpiredNames(Registry registry, String kind) {
+        this.stored = new ReceiverTable<>(registry, kind, Form.of(Expiry.class));
     }
 
     /** Starts to store an expiry, and yields whether the registry has it. */
@@ -75,13 +76,19 @@ final class ExpiredNames {
         return nodes.stream().anyMatch(one -> created || own.contains(one));
     }
 
+    void forget(Predicate<String> isObsolete) {
+        stored.keys().stream()
+                .filter(isObsolete)
+                .forEach(name -> stored.change(name, old -> Optional.empty()));
+    }
+
     /** Forgets the oldest names beyond the limit. */
     void trim() {
         int excess = stored.keys().size() - MAX_NAMES;
         if (excess > 0) {
             LOG.log(
                     System.Logger.Level.INFO,
-                    "the {0} oldest of over {1} expired persistent names are forgotten, and count as new if they return",
+                    "the {0} oldest of over {1} expired receivers are forgotten, and count as new if they return",
                     excess,
                     MAX_NAMES);
             stored.keys().stream()

@@ -46,6 +46,7 @@ import io.mpreg.engine.queue.live.RecordTable;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
+import io.mpreg.engine.queue.spi.client.NameStanding;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
@@ -66,6 +67,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,7 +93,8 @@ final class LocalQueues implements NodeQueueClient {
             QueuePlacement placement,
             ClientContext client,
             ClientSends sends,
-            TemporaryQueues.Scope temporaries) {
+            TemporaryQueues.Scope temporaries,
+            Supplier<NameStanding> standing) {
         this.temporaries = temporaries;
         this.placement = placement;
         this.shared = placement.served().shared();
@@ -113,7 +116,8 @@ final class LocalQueues implements NodeQueueClient {
                         context,
                         sends.completions,
                         this::admit,
-                        placement.newConsumerScope()::attach);
+                        placement.newConsumerScope()::attach,
+                        standing);
     }
 
     @Override
@@ -396,6 +400,11 @@ final class LocalQueues implements NodeQueueClient {
                     Map.of("queue", queue));
         }
         return consumers.attachPull(spec, longRetries, maxBytes, listener);
+    }
+
+    @Override
+    public boolean isOrphan(String queue, String group) {
+        return consumers.standing().get().isOrphan(queue, group);
     }
 
     @Override

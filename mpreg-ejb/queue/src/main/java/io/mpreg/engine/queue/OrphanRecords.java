@@ -26,9 +26,14 @@ final class OrphanRecords {
      *
      * @param yields whether its last subscriber has let it become an orphan by time
      * @param addition the id of the last change of {@code missed}, so that a repeat adds nothing
+     * @param attended whether it was given up, and has a regular consumer nevertheless
      */
-    record State(boolean orphan, boolean yields, long missed, String addition) {
-        static final State NONE = new State(false, false, 0, "");
+    record State(boolean orphan, boolean yields, long missed, String addition, boolean attended) {
+        static final State NONE = new State(false, false, 0, "", false);
+
+        State with(boolean isOrphan, boolean isAttended) {
+            return new State(isOrphan, yields, missed, addition, isAttended);
+        }
     }
 
     private final ReceiverTable<State> stored;
@@ -37,7 +42,11 @@ final class OrphanRecords {
     private final Map<String, Boolean> unsavedYields = new ConcurrentHashMap<>();
 
     OrphanRecords(Registry registry, UlidSource ulids) {
-        this.stored = new ReceiverTable<>(registry, "orphan", Form.of(State.class));
+        this.stored =
+                new ReceiverTable<>(
+                        registry,
+                        "orphan",
+                        Form.builder(State.class).omitPreset("attended").build());
         this.ulids = ulids;
     }
 
@@ -50,7 +59,11 @@ final class OrphanRecords {
     }
 
     CompletableFuture<Boolean> setOrphan(String group, boolean orphan) {
-        return change(group, old -> new State(orphan, old.yields, old.missed, old.addition));
+        return change(group, old -> old.with(orphan, old.attended));
+    }
+
+    CompletableFuture<Boolean> set(String group, boolean orphan, boolean attended) {
+        return change(group, old -> old.with(orphan, attended));
     }
 
     void setYields(String group, boolean yields) {
@@ -86,7 +99,8 @@ final class OrphanRecords {
                                         old.addition.equals(id)
                                                 ? old.missed
                                                 : Math.max(0, old.missed + more),
-                                        more == 0 ? old.addition : id))
+                                        more == 0 ? old.addition : id,
+                                        old.attended))
                 .thenAccept(
                         saved -> {
                             if (!saved) {
@@ -108,6 +122,11 @@ final class OrphanRecords {
                 group,
                 old ->
                         Optional.of(edit.apply(old.orElse(State.NONE)))
-                                .filter(next -> next.orphan || next.yields || next.missed > 0));
+                                .filter(
+                                        next ->
+                                                next.orphan
+                                                        || next.attended
+                                                        || next.yields
+                                                        || next.missed > 0));
     }
 }

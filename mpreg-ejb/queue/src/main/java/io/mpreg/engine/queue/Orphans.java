@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.alert.ExpiryNotice;
 import io.mpreg.engine.declaration.DeclaredReceivers;
 import io.mpreg.engine.declaration.InheritedNames;
 import io.mpreg.engine.declaration.ReceiverKeys;
@@ -10,19 +11,19 @@ import io.mpreg.engine.queue.spi.QueueSubscription;
 import io.mpreg.engine.queue.spi.client.NameStanding;
 import io.mpreg.engine.queue.state.GroupAttendance;
 import io.mpreg.engine.registry.spi.Registry;
+import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides which persistent names, consumer groups and functions by topic are orphans. An orphan
@@ -30,14 +31,18 @@ import java.util.stream.Collectors;
  * Only the owner of a queue knows its consumers, so it decides, by the first row that applies:
  *
  * <pre>
- * the receiver                  is an orphan
- * has a consumer                no; one that comes or stays makes it count as never given up
- * is a superseded version's     yes
- * is declared                   no, and no default time removes it
- * was given up                  yes
- * is a function                 after five minutes without a consumer, in which no node was away
- * is a name that yields         after such a day
+ * the receiver                      misses messages
+ * has a consumer                    no
+ * is a superseded version's         yes
+ * is declared                       no, and no default time removes it
+ * was given up, and read regularly  after five minutes without a consumer, in which no node was away
+ * was given up                      yes
+ * is a function                     after such five minutes
+ * is a name that yields             after such a day
  * </pre>
+ *
+ * <p>A receiver that was given up keeps its alert until it is declared or deleted, whoever reads
+ * it.
  *
  * <p><b>Threads.</b> Thread-safe. One round runs at a time, on a worker: every few seconds, and
  * after each change of a declaration.
@@ -46,15 +51,15 @@ public final class Orphans implements NameStanding {
 
     private static final System.Logger LOG = System.getLogger(Orphans.class.getName());
     private static final Duration ROUND = Duration.ofSeconds(5);
-    private static final long FUNCTION_MS = Duration.ofMinutes(5).toMillis();
+
+    /** The time in which the consumer of an undeclared receiver can start again. */
+    private static final long RETURN_MS = Duration.ofMinutes(5).toMillis();
+
     private static final long YIELD_MS = Duration.ofDays(1).toMillis();
     private static final long SWEEP_MS = 30_000;
 
     /** The time in which the changes of one deployment come together for one round. */
     private static final Duration GATHER = Duration.ofMillis(50);
-
-    /** The time for which the consumers of a stopped instance may outlast its declaration. */
-    private static final long LINGER_MS = 30_000;
 
     /** The orphans of one queue, with the cause and the remedy in words. */
     public record Report(String queue, boolean missing, String text) {}
@@ -65,13 +70,14 @@ public final class Orphans implements NameStanding {
     private final DeclaredReceivers declared;
     private final OrphanRecords records;
     private final ExpiredNames expired;
+    private final ExpiredGroups expiredGroups;
     private final InheritedNames inherited;
+    private volatile List<ExpiryNotice> notices = List.of();
     private volatile List<Report> reports = List.of();
     private final SerialLoop loop;
     private final SerialLoop.Step afterChange;
 
-    /** The times since which receivers that were given up have had a consumer. */
-    private final Map<String, Long> lingering = new HashMap<>();
+    private final OrphanReaders readers = new OrphanReaders(ROUND.toMillis(), RETURN_MS);
 
     // The monotonic times at which a round has last missed a node, and has last swept.
     private long incompleteAt;
@@ -83,7 +89,8 @@ public final class Orphans implements NameStanding {
         this.registry = registry;
         this.declared = declared;
         this.records = new OrphanRecords(registry, shared.ulids);
-        this.expired = new ExpiredNames(registry);
+        this.expired = new ExpiredNames(registry, "expired-name");
+        this.expiredGroups = new ExpiredGroups(shared, registry);
         this.inherited = new InheritedNames(registry);
         this.incompleteAt = shared.now();
         this.sweptAt = incompleteAt;
@@ -95,6 +102,11 @@ public final class Orphans implements NameStanding {
         // A queue that is full of an orphan's messages must refuse nobody until the first round.
         shared.watchTakeOvers(this::mark);
         placement.served().all().forEach(this::mark);
+        shared.watchExpiries(
+                (queue, group) -> {
+                    expiredGroups.add(queue, group);
+                    afterChange.wake();
+                });
         declared.watch(() -> afterChange.wakeAfter(GATHER));
         shared.workers.repeat(ROUND, loop.coalescing(() -> attempt(this::round)));
     }
@@ -114,6 +126,11 @@ public final class Orphans implements NameStanding {
         return reports;
     }
 
+    /** Returns the groups of this node's queues that are about to expire. */
+    public List<ExpiryNotice> expiring() {
+        return notices;
+    }
+
     private void round() {
         decideAll();
         records.save();
@@ -131,18 +148,21 @@ public final class Orphans implements NameStanding {
             incompleteAt = now;
         }
         declared.review(now, seesAll);
-        lingering.keySet().removeIf(receiver -> !declared.isGivenUp(receiver));
+        readers.forgetOld(now);
+        expiredGroups.save();
+        List<ExpiryNotice> expiring = new ArrayList<>();
         List<Report> found = new ArrayList<>();
         for (LiveQueue queue : placement.served().all().toList()) {
             if (QueueKind.of(queue.name()).isConsumed()
                     && queue.equals(placement.servedHere(queue.name()))) {
-                review(queue, now).ifPresent(found::add);
+                review(queue, now, expiring).ifPresent(found::add);
             }
         }
         reports = found;
+        notices = expiring;
     }
 
-    private Optional<Report> review(LiveQueue queue, long now) {
+    private Optional<Report> review(LiveQueue queue, long now, List<ExpiryNotice> expiring) {
         List<String> orphans = new ArrayList<>();
         long missed = 0;
         List<GroupAttendance> groups = queue.call(state -> state.groups().takeAttendance());
@@ -150,16 +170,21 @@ public final class Orphans implements NameStanding {
             String key = ReceiverKeys.ofGroup(queue.name(), group.name());
             records.addMissed(key, group.missed());
             if (placement.knowsAll()) {
-                setOrphan(key, decide(queue, group, records.of(key), now));
+                store(key, decide(queue, group, key, now));
             }
-            if (!records.of(key).orphan()) {
-                // The subscriber of a name takes the number itself.
-                if (QueueKind.of(queue.name()) != QueueKind.PERSISTENT_NAME) {
-                    takeMissed(queue.name(), group.name());
-                }
-            } else if (queue.load() > 0 || declared.isGivenUp(receiver(queue, group.name()))) {
+            boolean givenUp = declared.isGivenUp(receiver(queue, group.name()));
+            OrphanRecords.State state = records.of(key);
+            // The subscriber of a name takes the number itself, and a visit leaves it.
+            if (!state.orphan()
+                    && (!givenUp || state.attended())
+                    && QueueKind.of(queue.name()) != QueueKind.PERSISTENT_NAME) {
+                takeMissed(queue.name(), group.name());
+            }
+            if (givenUp || (state.orphan() && queue.load() > 0)) {
                 orphans.add(group.name());
                 missed += records.missed(key);
+            } else if (groups.size() > 1) {
+                notice(queue, group).ifPresent(expiring::add);
             }
         }
         mark(queue);
@@ -172,10 +197,29 @@ public final class Orphans implements NameStanding {
                                 describe(queue, orphans, orphans.size() == groups.size(), missed)));
     }
 
+    private Optional<ExpiryNotice> notice(LiveQueue queue, GroupAttendance group) {
+        long idle = group.idleMillis().orElse(0);
+        long lifetime = Deadlines.millis(shared.settings.groupTime());
+        if (!ExpiryNotice.isDue(idle, lifetime)
+                || idle > lifetime
+                || !queue.call(state -> state.mayExpire(group.name()))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new ExpiryNotice(
+                        queue.name(),
+                        "group '" + LogText.of(group.name()) + "'",
+                        shared.settings.dropsGroups()
+                                ? "start its consumer, or raise mpreg.queue.group-time"
+                                : "run " + command("receiver declare", queue, group.name()),
+                        lifetime - idle));
+    }
+
     /* A further round marks the group, once the registry has the change. */
-    private void setOrphan(String key, boolean orphan) {
-        if (orphan != records.of(key).orphan()) {
-            records.setOrphan(key, orphan)
+    private void store(String key, OrphanRecords.State next) {
+        OrphanRecords.State present = records.of(key);
+        if (next.orphan() != present.orphan() || next.attended() != present.attended()) {
+            records.set(key, next.orphan(), next.attended())
                     .thenAccept(
                             stored -> {
                                 if (stored) {
@@ -185,61 +229,80 @@ public final class Orphans implements NameStanding {
         }
     }
 
-    private boolean decide(
-            LiveQueue queue, GroupAttendance group, OrphanRecords.State state, long now) {
+    private OrphanRecords.State decide(
+            LiveQueue queue, GroupAttendance group, String key, long now) {
+        OrphanRecords.State state = records.of(key);
         String receiver = receiver(queue, group.name());
-        if (group.idleMillis().isEmpty() || (state.orphan() && group.visited())) {
-            if (declared.isGivenUp(receiver)
-                    && (state.orphan()
-                            || now - lingering.computeIfAbsent(receiver, any -> now)
-                                    >= LINGER_MS)) {
-                declared.adopt(receiver);
-            }
-            return false;
+        boolean givenUp = declared.isGivenUp(receiver);
+        boolean read = group.idleMillis().isEmpty() || group.visited();
+        boolean attended = givenUp && (state.attended() || (read && readers.isRegular(key, now)));
+        if (group.idleMillis().isEmpty() || (state.orphan() && read && !givenUp)) {
+            return state.with(false, attended);
         }
         if (queue.definition().subscription().filter(this::isSuperseded).isPresent()) {
-            return true;
+            return state.with(true, false);
         }
         if (declared.isDeclared(receiver)) {
-            return false;
+            return state.with(false, false);
         }
-        if (declared.isGivenUp(receiver)) {
-            return true;
+        long idle = Math.min(group.idleMillis().getAsLong(), now - incompleteAt);
+        if (givenUp) {
+            boolean awaited = attended && idle < RETURN_MS;
+            return state.with(!awaited, awaited);
         }
         boolean function =
                 queue.definition().subscription().filter(QueueSubscription::ofFunction).isPresent();
-        long idle = Math.min(group.idleMillis().getAsLong(), now - incompleteAt);
-        return (function || state.yields())
-                && (state.orphan() || idle >= (function ? FUNCTION_MS : YIELD_MS));
+        return state.with(
+                (function || state.yields())
+                        && (state.orphan() || idle >= (function ? RETURN_MS : YIELD_MS)),
+                false);
     }
 
     private static String describe(LiveQueue queue, List<String> groups, boolean all, long missed) {
         boolean subscription = queue.definition().subscription().isPresent();
         return (subscription
-                        ? "no application declares or reads it"
+                        ? "no application declares it"
                         : "no application declares the groups "
                                 + groups.stream().map(name -> "'" + LogText.of(name) + "'").toList()
                                 + " any more")
                 + ", and the number of messages missed for lack of room is "
                 + missed
-                + ". Deploy the receiver again, or discard its messages with 'mpreg queue "
-                + (all ? "rm " : "rm-group ")
-                + queue.name()
-                + (all ? "'" : " --group=" + LogText.of(groups.get(0)) + "'");
+                + ". Deploy the receiver again, keep it for other code with "
+                + command("receiver declare", queue, groups.getFirst())
+                + ", or discard its messages with "
+                + (all
+                        ? command("queue rm", queue, "")
+                        : command("queue rm-group", queue, groups.getFirst()));
+    }
+
+    private static String command(String verb, LiveQueue queue, String group) {
+        return "'mpreg %s %s%s'"
+                .formatted(
+                        verb, queue.name(), group.isEmpty() ? "" : " --group=" + LogText.of(group));
     }
 
     private void mark(LiveQueue queue) {
-        if (!QueueKind.of(queue.name()).isReserved()) {
+        String name = queue.name();
+        if (!QueueKind.of(name).isReserved()) {
             queue.run(
                     state ->
                             state.markGroups(
-                                    group ->
-                                            declared.isDeclared(
-                                                    ReceiverKeys.ofGroup(queue.name(), group)),
-                                    group ->
-                                            records.of(ReceiverKeys.ofGroup(queue.name(), group))
-                                                    .orphan()));
+                                    group -> declared.isDeclared(ReceiverKeys.ofGroup(name, group)),
+                                    group -> isOrphan(name, group)));
         }
+    }
+
+    /* The record says no while a visitor is attached, but its departure must wait for no round. */
+    @Override
+    public boolean isOrphan(String queue, String group) {
+        String key = ReceiverKeys.ofGroup(queue, group);
+        return declared.isGivenUp(key) && !records.of(key).attended();
+    }
+
+    @Override
+    public boolean takeGap(String queue, String group) {
+        return expiredGroups.take(queue, group)
+                || records.missed(ReceiverKeys.ofGroup(queue, group)) > 0;
     }
 
     private String receiver(LiveQueue queue, String group) {
@@ -249,7 +312,7 @@ public final class Orphans implements NameStanding {
                 .orElseGet(() -> ReceiverKeys.ofGroup(queue.name(), group));
     }
 
-    private String receiver(QueueSubscription of) {
+    String receiver(QueueSubscription of) {
         return inherited.receiver(of.owner(), of.name());
     }
 
@@ -279,17 +342,21 @@ public final class Orphans implements NameStanding {
         declared.forget(isDeleted);
         records.forget(isDeleted);
         expired.trim();
+        expiredGroups.trim(placement::exists);
     }
 
     private boolean lacksGroup(String queue, String key) {
         LiveQueue own = placement.servedHere(queue);
-        return own == null
-                ? !placement.exists(queue)
-                : own.call(state -> state.groups().stored()).stream()
-                        .noneMatch(
-                                group ->
-                                        ReceiverKeys.ofGroup(queue, group.name().orElse(""))
-                                                .equals(key));
+        if (own == null) {
+            return !placement.exists(queue);
+        }
+        // The group of a new declaration is in the definition before the queue has it.
+        return Stream.concat(
+                        own.call(state -> state.groups().stored()).stream(),
+                        placement.editor(queue).stream()
+                                .flatMap(one -> one.definition().groups().stream()))
+                .noneMatch(
+                        group -> ReceiverKeys.ofGroup(queue, group.name().orElse("")).equals(key));
     }
 
     private boolean takeMissed(String queue, String group) {
@@ -345,7 +412,6 @@ public final class Orphans implements NameStanding {
     @Override
     public boolean subscribed(String queue, boolean yields) {
         String key = ReceiverKeys.ofGroup(queue, "");
-        placement.subscription(queue).map(this::receiver).ifPresent(declared::adopt);
         if (records.of(key).orphan()) {
             // Publishers must stop passing the name over before its misses are read.
             registry.await(records.setOrphan(key, false));

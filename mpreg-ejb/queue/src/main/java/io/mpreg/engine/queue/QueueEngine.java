@@ -47,6 +47,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,6 +56,7 @@ import java.util.function.Consumer;
 import java.util.function.ObjDoubleConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The queues of one node, and its way to those of its cluster.
@@ -87,6 +89,7 @@ public final class QueueEngine implements AutoCloseable {
     private final TemporaryQueues temporaries;
     private final Map<String, NoteLog> logs = new ConcurrentHashMap<>();
     private volatile NameStanding standing = new NameStanding() {};
+    private volatile @Nullable OwnedDeclarations declarations;
 
     /**
      * Recovers the queues of a node, and its replicas if it is a member of a cluster.
@@ -159,7 +162,8 @@ public final class QueueEngine implements AutoCloseable {
                 placement,
                 context,
                 new ClientSends(placement, topics, exported, context, autoCreate),
-                temporaries.scope(context));
+                temporaries.scope(context),
+                () -> standing);
     }
 
     /** Creates an operator's access to the queues that this node owns or leads. */
@@ -187,8 +191,14 @@ public final class QueueEngine implements AutoCloseable {
     public Orphans findOrphans(DeclaredReceivers declared, Registry registry) {
         Orphans orphans = new Orphans(placement, declared, registry);
         standing = orphans;
+        declarations = new OwnedDeclarations(placement, declared, orphans::receiver);
         orphans.start();
         return orphans;
+    }
+
+    /** Returns the receivers that code declares, after {@link #findOrphans}. */
+    public OwnedDeclarations declarations() {
+        return Objects.requireNonNull(declarations);
     }
 
     /** Ends the temporary queues of an application in this JVM that has stopped. */

@@ -86,6 +86,11 @@ final class TimedTakes implements NodeTakes {
     }
 
     @Override
+    public boolean truncated() {
+        return consumer.truncated();
+    }
+
+    @Override
     public CompletionStage<Void> ended() {
         return consumer.ended();
     }

@@ -75,7 +75,8 @@ public class WorkersIT {
 
     @ParameterizedTest
     @CsvSource({"sh,worker.sh", "python3,worker.py", "node,worker.mjs"})
-    void theWorkerOfTheManualDoesEachMessageOnce(String program, String file) throws Exception {
+    void theWorkerOfTheManualDeclaresItsGroupAndDoesEachMessageOnce(String program, String file)
+            throws Exception {
         bob.save("http.md", "`" + file + "`", file);
         List<String> sent = new ArrayList<>(List.of(send(1), send(2)));
         Process worker = bob.start(program, file);
@@ -87,6 +88,10 @@ public class WorkersIT {
         } finally {
             BobsPrograms.stop(worker);
         }
+        Files.writeString(
+                bob.folder().resolve("end.sh"),
+                "curl -fsS -u \"$MPREG_LOGIN\" \"$MPREG_API/declarations/remove\" -d '{\"queue\":\"invoices\"}'");
+        assertThat(bob.run("sh", "end.sh")).contains("\"removed\":true");
     }
 
     @Test

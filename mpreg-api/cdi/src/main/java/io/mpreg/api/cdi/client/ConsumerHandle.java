@@ -28,6 +28,11 @@ final class ConsumerHandle extends RegistrationHandle<Consumer> implements Consu
     }
 
     @Override
+    public boolean truncated() {
+        return tracked().wasRegistered() && current().truncated();
+    }
+
+    @Override
     public CompletionStage<Void> ended() {
         return tracked().ended();
     }

@@ -10,6 +10,7 @@ import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.receiver.Listeners;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.counter.CounterClient;
+import io.mpreg.api.declaration.DeclarationClient;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.jta.MpregTransactions;
@@ -89,6 +90,11 @@ public final class InjectedClient implements MpregClient, Serializable {
     @Override
     public ReplicaClient replicas() {
         return Forwarding.to(ReplicaClient.class, () -> node.client().replicas());
+    }
+
+    @Override
+    public DeclarationClient declarations() {
+        return new InjectedDeclarations(node);
     }
 
     @Override

@@ -54,6 +54,11 @@ final class PullHandle<T> extends RegistrationHandle<PullConsumer<T>> implements
     }
 
     @Override
+    public boolean truncated() {
+        return tracked().wasRegistered() && current().truncated();
+    }
+
+    @Override
     public CompletionStage<Void> ended() {
         return tracked().ended();
     }

@@ -8,6 +8,7 @@ import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.declaration.DurableReceiver;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -58,6 +60,9 @@ public final class EarlyStart {
 
     /** That count when the node last had no early operation left. */
     private volatile long delivered;
+
+    /** The receivers whose declarations wait for the join. */
+    private final Set<DurableReceiver> undeclared = ConcurrentHashMap.newKeySet();
 
     // Guarded by this.
     private final Map<String, Set<EarlyDeclaration>> annotated = new LinkedHashMap<>();
@@ -175,6 +180,50 @@ public final class EarlyStart {
                     declare(EarlyDeclaration.of(binding), node.actor());
                     return Optional.of(true);
                 });
+    }
+
+    /** Declares a receiver now, or after the join and behind the listeners that wait for it. */
+    public void declare(DurableReceiver receiver) {
+        run(
+                receiver.kind() == DurableReceiver.Kind.GROUP ? receiver.name() : "",
+                () -> {
+                    node.clientOf(Identity.NONE).declarations().declare(receiver);
+                    return true;
+                },
+                () -> {
+                    if (undeclared.add(receiver)) {
+                        listeners.add(declaration(receiver));
+                    }
+                    return Optional.of(true);
+                });
+    }
+
+    private TrackedRegistration<Registration> declaration(DurableReceiver receiver) {
+        return new TrackedRegistration<>(
+                "the declaration of " + receiver,
+                (client, id) -> {
+                    // The registration is repeated at each new node, but the cluster has it by
+                    // then.
+                    if (undeclared.contains(receiver)) {
+                        client.declarations().declare(receiver);
+                        undeclared.remove(receiver);
+                    }
+                    return new Registration() {
+                        @Override
+                        public String id() {
+                            return receiver.name();
+                        }
+
+                        @Override
+                        public void close() {}
+                    };
+                });
+    }
+
+    /** Ends a declaration, also one that waits for the join. */
+    public boolean remove(DurableReceiver receiver) {
+        boolean waited = undeclared.remove(receiver);
+        return node.clientOf(Identity.NONE).declarations().remove(receiver) || waited;
     }
 
     /**

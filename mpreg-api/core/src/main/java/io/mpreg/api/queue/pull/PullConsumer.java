@@ -67,4 +67,13 @@ public interface PullConsumer<T> extends Registration {
 
     /** Returns a stage that ends as that of {@link io.mpreg.api.queue.Consumer#ended} does. */
     CompletionStage<Void> ended();
+
+    /**
+     * Works like {@link io.mpreg.api.queue.Consumer#truncated}.
+     *
+     * @since 0.6
+     */
+    default boolean truncated() {
+        return false;
+    }
 }

@@ -319,7 +319,11 @@ final class BackupRun {
                     && !in.permissions().reads(Action.BROWSE, queue)) {
                 authorizeEach(queue, block);
             }
-            out.write(block);
+            out.write(
+                    block.kind() == BackupBlock.Kind.QUEUE_END
+                            ? SavedDeclarations.addTo(
+                                    block, in, QueueHead.of(session.head().body()))
+                            : block);
             messages += block.kind() == BackupBlock.Kind.MESSAGES ? block.count() : 0;
         } while (block.kind() != BackupBlock.Kind.QUEUE_END);
         long lost = block.fields().whole("lost");

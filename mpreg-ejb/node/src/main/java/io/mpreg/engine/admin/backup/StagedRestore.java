@@ -167,6 +167,7 @@ final class StagedRestore {
                 block = reader.next();
                 write(session, block);
             } while (block.kind() != BackupBlock.Kind.QUEUE_END);
+            SavedDeclarations.restore(block, in, target.name());
         }
     }
 

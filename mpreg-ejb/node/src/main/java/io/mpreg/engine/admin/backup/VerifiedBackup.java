@@ -153,6 +153,7 @@ final class VerifiedBackup {
                 largest = Math.max(largest, one.message().content().size());
             }
         }
+        SavedDeclarations.read(block);
         QueueHead whole =
                 new QueueHead(
                         head.definition(),

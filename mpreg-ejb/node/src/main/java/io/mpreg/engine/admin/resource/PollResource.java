@@ -1,5 +1,7 @@
 package io.mpreg.engine.admin.resource;
 
+import io.mpreg.api.declaration.DurableReceiver;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.LaterAnswer;
@@ -48,10 +50,21 @@ final class PollResource {
         return new LaterAnswer<>(
                         in,
                         op,
-                        in.perform(op, request -> in.detached().poll(spec(request))),
+                        in.perform(op, request -> poll(in, request)),
                         (answer, channel) ->
                                 send(answer, channel, platform.clock().nanos() - began))
                 .row();
+    }
+
+    private static CompletableFuture<PollAnswer> poll(Inquiry in, Fields request) {
+        PollSpec spec = spec(request);
+        if (request.flag("declare")) {
+            ConsumerSpec consumer = spec.consumer();
+            in.client()
+                    .declarations()
+                    .declare(DurableReceiver.group(consumer.queue(), consumer.group().orElse("")));
+        }
+        return in.detached().poll(spec);
     }
 
     private static PollSpec spec(Fields request) {
@@ -82,16 +95,18 @@ final class PollResource {
         present.thenAccept(
                 isThere -> {
                     if (isThere) {
-                        channel.send(response(answer.messages())).thenAccept(answer::sent);
+                        channel.send(response(answer.messages(), answer.truncated()))
+                                .thenAccept(answer::sent);
                     } else {
                         answer.unseen();
-                        channel.send(response(List.of()));
+                        channel.send(response(List.of(), false));
                     }
                 });
     }
 
-    private static RestResponse response(List<Map<String, Object>> messages) {
-        return LaterAnswer.ok(new Row().with("messages", messages));
+    private static RestResponse response(List<Map<String, Object>> messages, boolean truncated) {
+        Row reply = new Row().with("messages", messages);
+        return LaterAnswer.ok(truncated ? reply.with(ConsumerForms.TRUNCATED, true) : reply);
     }
 
     /*

@@ -153,6 +153,9 @@ public final class Routes {
                 in -> branches.holder(in, BranchForms.FORGET),
                 BranchResource::forget);
 
+        table.add("POST /declarations", DeclarationResource::put);
+        table.add("POST /declarations/remove", DeclarationResource::remove);
+
         table.add("GET /topics/{topic}/receivers", TopicResource::explain);
         table.add("POST /topics/{topic}/messages", TopicResource::publish);
         table.addList(

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The messages for one poll, whose copies count against the quota until they are sent. */
 final class PolledMessages implements PollAnswer {
@@ -23,14 +24,26 @@ final class PolledMessages implements PollAnswer {
     private final Permissions user;
     private final List<PolledDelivery> deliveries = new ArrayList<>();
     private final List<Map<String, Object>> messages = new ArrayList<>();
+    private final AtomicBoolean untoldGap;
+    private final boolean truncated;
     private long bytes;
 
     /** A delivery that no poll has yet, and its message. */
     record Arrival(PolledDelivery held, Map<String, Object> message) {}
 
-    /** Takes from the arrivals as many as a poll asks for. */
+    /**
+     * Takes from the arrivals as many as a poll asks for.
+     *
+     * @param untoldGap is reset once an answer that reports it has been sent
+     */
     PolledMessages(
-            PolledDeliveries held, Permissions user, PollSpec poll, Deque<Arrival> arrivals) {
+            PolledDeliveries held,
+            Permissions user,
+            PollSpec poll,
+            Deque<Arrival> arrivals,
+            AtomicBoolean untoldGap) {
+        this.untoldGap = untoldGap;
+        this.truncated = untoldGap.get();
         this.held = held;
         this.user = user;
         while (!arrivals.isEmpty() && messages.size() < poll.max() && bytes < MAX_BYTES) {
@@ -53,6 +66,11 @@ final class PolledMessages implements PollAnswer {
     }
 
     @Override
+    public boolean truncated() {
+        return truncated;
+    }
+
+    @Override
     public void unseen() {
         held.quota.release(user, bytes);
         deliveries.forEach(one -> held.giveBack(one, Refusal.release()));
@@ -63,6 +81,8 @@ final class PolledMessages implements PollAnswer {
         held.quota.release(user, bytes);
         if (!whole) {
             deliveries.forEach(one -> held.giveBack(one, BROKEN));
+        } else if (truncated) {
+            untoldGap.set(false);
         }
     }
 }

@@ -172,7 +172,9 @@ public final class Polls {
                             && consumers.computeIfPresent(
                                             key,
                                             (same, known) ->
-                                                    known.equals(consumer) && known.lastPoll < idle
+                                                    known.equals(consumer)
+                                                                    && (known.lastPoll < idle
+                                                                            || known.isVisitOver())
                                                             ? null
                                                             : known)
                                     == null) {

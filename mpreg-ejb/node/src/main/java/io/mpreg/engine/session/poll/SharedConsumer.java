@@ -30,6 +30,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,9 @@ final class SharedConsumer {
     /** The pause of a consumer whose quota is full. */
     private static final Duration FULL_PAUSE = Duration.ofMillis(100);
 
+    /** The time after which a worker without a poll or a receipt has left an orphan. */
+    private static final long VISIT_MS = 3_000;
+
     private final SessionHost host;
     private final PolledDeliveries held;
     private final Permissions user;
@@ -60,6 +65,13 @@ final class SharedConsumer {
 
     /** The monotonic time of its latest poll, in milliseconds. */
     volatile long lastPoll;
+
+    private final AtomicBoolean untoldGap = new AtomicBoolean();
+    private final AtomicInteger openPolls = new AtomicInteger();
+    private volatile boolean visitsOrphan;
+
+    /** The monotonic time of the latest sweep that has found a poll or a delivery. */
+    private volatile long lastBusy;
 
     // Confined to the loop.
     private final NavigableSet<Poll> waiting =
@@ -90,6 +102,8 @@ final class SharedConsumer {
 
     /** Starts the consumer, or ends it with the refusal. It blocks while the queue has no owner. */
     void attach(NodeQueueClient queues, PollSpec first) {
+        visitsOrphan =
+                queues.isOrphan(first.consumer().queue(), first.consumer().group().orElse(""));
         NodeTakes started;
         try {
             started =
@@ -102,6 +116,7 @@ final class SharedConsumer {
             end(clientError(e));
             return;
         }
+        untoldGap.set(started.truncated());
         OpenRights.Watch block = user.watchConnection(this::end);
         started.ended()
                 .whenComplete(
@@ -130,6 +145,8 @@ final class SharedConsumer {
     /** Adds a poll, which ends with its answer. Cancelling that withdraws it. */
     void add(PollSpec spec, CompletableFuture<PollAnswer> answer) {
         long deadline = Deadlines.after(held.now(), spec.waitTime());
+        openPolls.incrementAndGet();
+        var unusedCount = answer.whenComplete((messages, failure) -> openPolls.decrementAndGet());
         loop.execute(
                 () -> {
                     Poll poll = new Poll(++polls, deadline, spec, answer);
@@ -245,7 +262,7 @@ final class SharedConsumer {
     }
 
     private void answer(Poll poll) {
-        PolledMessages messages = new PolledMessages(held, user, poll.spec, arrivals);
+        PolledMessages messages = new PolledMessages(held, user, poll.spec, arrivals, untoldGap);
         if (!poll.answer.complete(messages)) {
             messages.unseen();
         }
@@ -264,7 +281,18 @@ final class SharedConsumer {
     /** Forgets the deliveries that have timed out, and returns whether it has none left. */
     boolean sweep() {
         held.sweep(unsettled);
+        if (openPolls.get() > 0 || !unsettled.isEmpty()) {
+            lastBusy = held.now();
+        }
         return unsettled.isEmpty();
+    }
+
+    /**
+     * Returns whether it has begun on an orphan, and its workers have left. It must not linger,
+     * because a full orphan refuses senders for as long as it has a consumer.
+     */
+    boolean isVisitOver() {
+        return visitsOrphan && held.now() - Math.max(lastPoll, lastBusy) >= VISIT_MS;
     }
 
     /** Fails its present and future polls. Its deliveries can still be settled. */

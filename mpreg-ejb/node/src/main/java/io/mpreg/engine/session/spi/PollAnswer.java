@@ -12,6 +12,9 @@ public interface PollAnswer {
     /** Returns the fields of each message, with its receipt. */
     List<Map<String, Object>> messages();
 
+    /** Returns whether the worker has yet to learn that its group may lack messages. */
+    boolean truncated();
+
     /** Returns the messages to their queue at no cost, because the worker has left. */
     void unseen();
 

@@ -138,9 +138,8 @@ public final class BacklogReplay {
     /* An id orders the messages of one millisecond, but only if it has the time of its message. */
     private static boolean follows(UnifiedMessage message, Ulid since, long now) {
         Ulid id = message.id();
-        return isAhead(id, now) || id.millis() < message.timestamp() - ID_TOLERANCE_MS
-                ? message.timestamp() >= since.millis()
-                : id.compareTo(since) > 0;
+        boolean chosen = isAhead(id, now) || id.millis() < message.timestamp() - ID_TOLERANCE_MS;
+        return chosen ? message.timestamp() >= since.millis() : id.compareTo(since) > 0;
     }
 
     private static boolean isAhead(Ulid id, long now) {

@@ -67,6 +67,11 @@ public final class SubscriptionHandle implements LocalSubscription {
         }
     }
 
+    /** Takes note that its durable name had expired. */
+    public void noteGap() {
+        truncated = true;
+    }
+
     /** Takes note if a replay is incomplete. */
     public void check(BacklogReplay replay) {
         if (replay.isTruncated()) {

@@ -3,6 +3,8 @@ package io.mpreg.engine.pubsub.durable;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.engine.alert.ExpiryNotice;
+import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.pubsub.backlog.BacklogReplay;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
@@ -10,12 +12,19 @@ import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
 import io.mpreg.engine.pubsub.deliver.Subscriptions;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.text.LogText;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +37,10 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public final class DurableNames {
+    private static final int MAX_EXPIRED = 10_000;
+
+    /** The timer of a name without a listener, and the monotonic time at which that has left. */
+    private record Expiry(Timers.Timer timer, long sinceNanos) {}
 
     private final ExchangeContext shared;
     private final Subscriptions subscriptions;
@@ -35,7 +48,10 @@ public final class DurableNames {
     /** Changed under its own lock; acknowledgements read it without. */
     private final Map<String, Subscriber> names = new ConcurrentHashMap<>();
 
-    private final Map<String, Timers.Timer> expiries = new HashMap<>();
+    private final Map<String, Expiry> expiries = new HashMap<>();
+
+    /** The names that have expired at this node, until their subscribers return to it. */
+    private final Set<String> expired = RecentMap.setOfLastAdded(MAX_EXPIRED);
 
     private volatile NameWatcher watcher = NameWatcher.NONE;
 
@@ -86,7 +102,11 @@ public final class DurableNames {
             names.put(name, fresh);
             fresh.pause(paused);
             int replayed = subscriptions.open(fresh, spec, replay, leaving);
-            return attached(name, fresh, listener, replayed);
+            SubscriptionHandle handle = attached(name, fresh, listener, replayed);
+            if (expired.remove(name)) {
+                handle.noteGap();
+            }
+            return handle;
         }
     }
 
@@ -148,7 +168,7 @@ public final class DurableNames {
             known.lifecycle().detachAndWait(before);
             before.end(takenOver(shared, spec.durable().orElse(name), before));
         }
-        Timers.cancel(expiries.remove(name));
+        cancel(expiries.remove(name));
 
         subscriptions.reregister(known, known.terms(), terms);
         subscriptions.closeInto(leaving, known, terms);
@@ -195,24 +215,68 @@ public final class DurableNames {
                                 () ->
                                         shared.platform
                                                 .workers()
-                                                .execute(() -> remove(name, subscriber)));
+                                                .execute(() -> expire(name, subscriber)));
         synchronized (names) {
-            Timers.cancel(expiries.put(name, expiry));
+            cancel(expiries.put(name, new Expiry(expiry, shared.platform.clock().nanos())));
             if (!subscriber.isDetached()) {
-                Timers.cancel(expiries.remove(name));
+                cancel(expiries.remove(name));
             } else if (names.get(name) == subscriber) {
                 watcher.changed(name, NameWatcher.Change.DETACHED);
             }
         }
     }
 
+    private static void cancel(@Nullable Expiry expiry) {
+        if (expiry != null) {
+            Timers.cancel(expiry.timer);
+        }
+    }
+
+    private void expire(String name, Subscriber subscriber) {
+        remove(name, subscriber, () -> expired.add(name));
+    }
+
+    /**
+     * Returns the names that are about to be deleted.
+     *
+     * @param subject yields the subject of an alert from the owner of a name
+     */
+    public List<ExpiryNotice> expiring(UnaryOperator<String> subject) {
+        long lifetime = Deadlines.millis(shared.settings.durableTime());
+        long now = shared.platform.clock().nanos();
+        List<ExpiryNotice> all = new ArrayList<>();
+        synchronized (names) {
+            expiries.forEach(
+                    (name, expiry) -> {
+                        long idle = TimeUnit.NANOSECONDS.toMillis(now - expiry.sinceNanos);
+                        if (ExpiryNotice.isDue(idle, lifetime) && names.containsKey(name)) {
+                            String plain = plain(name);
+                            all.add(
+                                    new ExpiryNotice(
+                                            subject.apply(
+                                                    name.substring(
+                                                            0, name.length() - plain.length() - 1)),
+                                            "durable name '" + LogText.of(plain) + "'",
+                                            "make it persistent, and declare it",
+                                            lifetime - idle));
+                        }
+                    });
+        }
+        return all;
+    }
+
     /** Removes a name with its messages, unless it has a listener. */
     public void remove(String name, Subscriber subscriber) {
+        remove(name, subscriber, () -> {});
+    }
+
+    private void remove(String name, Subscriber subscriber, Runnable underLock) {
         synchronized (names) {
             if (!subscriber.isDetached() || !names.remove(name, subscriber)) {
                 return;
             }
-            Timers.cancel(expiries.remove(name));
+            cancel(expiries.remove(name));
+            underLock.run();
 
             watcher.changed(name, NameWatcher.Change.REMOVED);
         }

@@ -74,6 +74,7 @@ record FunctionName(
                     name.queue(),
                     definition(patterns.stream(), resultTopic, of(limits), limits.perUser()),
                     1);
+            NameUpkeep.hasExpired(queues, name.queue(), true);
         }
         queues.change(
                 name.queue(),

@@ -1,6 +1,7 @@
 package io.mpreg.engine.pubsub.persistent;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.alert.ExpiryNotice;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.spi.FunctionQueue;
 import io.mpreg.engine.queue.spi.SubscriptionLimits;
@@ -11,7 +12,9 @@ import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +49,7 @@ final class NameUpkeep {
     private @Nullable Long missedAt;
 
     private volatile Optional<FunctionQueue.Limits> callLimits = Optional.empty();
+    private volatile List<ExpiryNotice> expiring = List.of();
 
     NameUpkeep(ExchangeContext shared, SubscriptionQueues queues, NameDirectory directory) {
         this.shared = shared;
@@ -69,10 +73,11 @@ final class NameUpkeep {
             missedAt = shared.platform.clock().nanos();
         }
         long pause = Math.min(MAX_PAUSE_MS, lifetime);
+        List<ExpiryNotice> found = new ArrayList<>();
         for (NameReceiver receiver :
                 directory.served().sorted(Comparator.comparing(NameReceiver::queue)).toList()) {
             try {
-                pause = Math.min(pause, keep(receiver));
+                pause = Math.min(pause, keep(receiver, found));
             } catch (RuntimeException e) {
                 LOG.log(
                         e instanceof MpregException ? Logger.Level.DEBUG : Logger.Level.WARNING,
@@ -80,11 +85,17 @@ final class NameUpkeep {
                         LogText.of(e));
             }
         }
+        expiring = found;
         workers.upkeep(Duration.ofMillis(Math.max(MIN_PAUSE_MS, pause)), this::round);
     }
 
+    /** Returns the names and functions that are about to be deleted. */
+    List<ExpiryNotice> expiring() {
+        return expiring;
+    }
+
     /** Returns the milliseconds after which the queue has to be looked at again. */
-    private long keep(NameReceiver receiver) {
+    private long keep(NameReceiver receiver, List<ExpiryNotice> notices) {
         // A node that is cut off does not see the subscriber at the queue's next home.
         if (!queues.isCurrent()) {
             return MIN_PAUSE_MS;
@@ -98,7 +109,7 @@ final class NameUpkeep {
             allowed = Math.max(MIN_PAUSE_MS, callLifetime.orElse(UNUSED_FUNCTION).toMillis());
         }
         long idle = idleMillis(receiver, drops);
-        if (idle >= allowed && !internal && !function) {
+        if (idle >= allowed && !internal) {
             // The next subscriber must learn of the gap. Only a time that a user has set cannot
             // wait for that.
             if (!queues.standing().expires(receiver.definition()) && !drops) {
@@ -115,6 +126,9 @@ final class NameUpkeep {
             shared.events.controlEvents.deleted(receiver.name.name(), receiver.terms(), "");
             return MAX_PAUSE_MS;
         }
+        if (!internal && ExpiryNotice.isDue(idle, allowed)) {
+            notices.add(notice(receiver, drops, allowed - idle));
+        }
         SubscriptionLimits limits =
                 internal
                         ? NameAttachments.internalLimits(shared.settings)
@@ -129,6 +143,39 @@ final class NameUpkeep {
             queues.change(receiver.queue(), present -> present.with(limits));
         }
         return allowed - idle;
+    }
+
+    private static ExpiryNotice notice(NameReceiver receiver, boolean drops, long leftMs) {
+        boolean function = receiver.definition().ofFunction();
+        return new ExpiryNotice(
+                PersistentName.prefix(receiver.name.owner()),
+                (function ? "function '" : "persistent name '")
+                        + LogText.of(receiver.name.name())
+                        + "'",
+                drops
+                        ? "start it, or raise mpreg.%s.durable-time"
+                                .formatted(function ? "rpc" : "pubsub")
+                        : "run 'mpreg receiver declare " + receiver.queue() + "'",
+                leftMs);
+    }
+
+    /**
+     * Returns whether a queue continues one that has expired, which is then logged and forgotten.
+     *
+     * @param created whether its receiver has just created it
+     */
+    static boolean hasExpired(SubscriptionQueues queues, String queue, boolean created) {
+        boolean expired =
+                queues.find(queue)
+                        .filter(name -> queues.standing().takeExpiry(name, created))
+                        .isPresent();
+        if (expired) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "the receiver of ''{0}'' has returned after it was deleted as unused, and lacks the messages since then; declare it to keep it",
+                    LogText.of(queue));
+        }
+        return expired;
     }
 
     /** Returns the time that counts towards the deletion of a queue. */

@@ -29,8 +29,13 @@ record PersistentName(String owner, String name) {
 
     /** Returns the name of its first queue. */
     String queue() {
+        return prefix(owner) + '.' + segment(name, MAX_NAME);
+    }
+
+    /** Returns the segments that the queues of an owner's names have in common. */
+    static String prefix(String owner) {
         String who = owner.isEmpty() ? "anonymous" : owner.replaceFirst(" ", "-");
-        return QueueSubscription.QUEUES + segment(who, MAX_OWNER) + '.' + segment(name, MAX_NAME);
+        return QueueSubscription.QUEUES + segment(who, MAX_OWNER);
     }
 
     /** Returns the name of a further queue, which an application's instance on a node creates. */

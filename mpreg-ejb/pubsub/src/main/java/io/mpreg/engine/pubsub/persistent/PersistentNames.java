@@ -3,6 +3,7 @@ package io.mpreg.engine.pubsub.persistent;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.alert.ExpiryNotice;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.declaration.DeclaredTopics;
 import io.mpreg.engine.declaration.ReceiverKeys;
@@ -202,9 +203,7 @@ public final class PersistentNames implements AutoCloseable {
     }
 
     private boolean hasExpired(NameAttachments.Seated seated) {
-        return queues.find(seated.feed().queue())
-                .filter(name -> queues.standing().takeExpiry(name, seated.created()))
-                .isPresent();
+        return NameUpkeep.hasExpired(queues, seated.feed().queue(), seated.created());
     }
 
     /* The survivor of two nodes cannot store what the other's instance misses, so a full queue counts too. */
@@ -426,6 +425,16 @@ public final class PersistentNames implements AutoCloseable {
     /** Returns the choice among the names of an application's versions. */
     public NameSuccession succession() {
         return new NameSuccession(queues, directory);
+    }
+
+    /** Returns the names and functions that are about to be deleted. */
+    public List<ExpiryNotice> expiring() {
+        return upkeep.expiring();
+    }
+
+    /** Returns the subject of the alerts about an owner's names. */
+    public static String subject(String owner) {
+        return PersistentName.prefix(owner);
     }
 
     /** Returns the names as fan-outs and commits use them. */

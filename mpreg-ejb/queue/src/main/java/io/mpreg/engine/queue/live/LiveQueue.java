@@ -365,6 +365,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
                             ? progress
                             : Objects.requireNonNull(stream).carryOut(onStream, progress));
             if (effects.savesQueue()) {
+                effects.expiredGroups().forEach(group -> shared.groupExpired(name, group));
                 save();
             }
             // Report failures before waking consumers, so that monitors see a failure before its

@@ -50,6 +50,8 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer {
     /** The open grant of a pull consumer. It is set within the step that opens it. */
     private volatile @Nullable OpenGrant open;
 
+    private volatile boolean truncated;
+
     /** Creates a consumer within a step. It joins its group, and is not attached yet. */
     LocalConsumer(LiveQueue live, QueueState state, Request request, Optional<StreamStart> start) {
         super(
@@ -145,6 +147,16 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer {
     @Override
     public String id() {
         return id;
+    }
+
+    @Override
+    public void noteGap() {
+        truncated = true;
+    }
+
+    @Override
+    public boolean truncated() {
+        return truncated;
     }
 
     @Override

@@ -84,6 +84,7 @@ public final class QueueContext {
 
     private final List<Consumer<LiveQueue>> takeOverWatchers;
     private final List<BiConsumer<String, DroppedMessage>> dropWatchers;
+    private final List<BiConsumer<String, String>> expiryWatchers;
 
     /**
      * Creates the context of the node's own store.
@@ -121,6 +122,7 @@ public final class QueueContext {
         this.watchers = new CopyOnWriteArrayList<>();
         this.takeOverWatchers = new CopyOnWriteArrayList<>();
         this.dropWatchers = new CopyOnWriteArrayList<>();
+        this.expiryWatchers = new CopyOnWriteArrayList<>();
         this.account = memory.account("queues");
         this.contentMemory = new QueueMemory(account, settings.cacheBytes());
         this.readAhead =
@@ -156,6 +158,7 @@ public final class QueueContext {
         this.routing = name -> false;
         this.takeOverWatchers = own.takeOverWatchers;
         this.dropWatchers = own.dropWatchers;
+        this.expiryWatchers = own.expiryWatchers;
     }
 
     /** Returns the monotonic time in milliseconds. */
@@ -186,6 +189,15 @@ public final class QueueContext {
     public void tookOver(LiveQueue queue) {
         queue.run(QueueState::tookOver);
         takeOverWatchers.forEach(watcher -> watcher.accept(queue));
+    }
+
+    /** Adds a listener for the queue and name of each group that expires. It must not block. */
+    public void watchExpiries(BiConsumer<String, String> watcher) {
+        expiryWatchers.add(watcher);
+    }
+
+    void groupExpired(String queue, String group) {
+        expiryWatchers.forEach(watcher -> watcher.accept(queue, group));
     }
 
     public void definitionChanged(String queue) {

@@ -43,6 +43,9 @@ public final class ConsumerGroup {
     /** True if an application declares the group, so that no default time removes it. */
     boolean declared;
 
+    /** True if the group misses messages in a full queue whenever it has no consumer. */
+    boolean orphan;
+
     // As in GroupAttendance.
     boolean visited;
     long missedAsOrphan;

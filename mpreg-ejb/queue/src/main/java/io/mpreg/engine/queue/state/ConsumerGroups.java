@@ -77,10 +77,11 @@ public final class ConsumerGroups {
             String name = group.name;
             if (name != null) {
                 group.declared = isDeclared.test(name);
-                found |= group.consumers.isEmpty() && isOrphan.test(name) ? group.mask() : 0;
+                group.orphan = !stream && isOrphan.test(name);
+                found |= group.consumers.isEmpty() && group.orphan ? group.mask() : 0;
             }
         }
-        orphans = stream ? 0 : found;
+        orphans = found;
     }
 
     /** Counts a new message for the groups that it has left out as orphans. */
@@ -521,6 +522,7 @@ public final class ConsumerGroups {
         group.idle.remove(consumer);
         if (group.consumers.isEmpty()) {
             group.emptySince = step.now();
+            orphans = orphans | (group.orphan ? group.mask() : 0);
         } else if (first && singleActive) {
             group.consumers.get(0).markAvailable(step.now());
             wake(group.consumers.get(0));

@@ -39,6 +39,7 @@ public final class QueueEffects {
     private @Nullable StreamEffects stream;
     private @Nullable SubscriptionEffects subscription;
     private @Nullable Death death;
+    private @Nullable List<String> expiredGroups;
     private boolean savesQueue;
     private long nextTick = Deadlines.NEVER;
 
@@ -51,6 +52,16 @@ public final class QueueEffects {
     /** Returns whether the queue's definition has to be stored again. */
     public boolean savesQueue() {
         return savesQueue;
+    }
+
+    void expired(String group) {
+        expiredGroups = expiredGroups == null ? new ArrayList<>(1) : expiredGroups;
+        expiredGroups.add(group);
+    }
+
+    /** Returns the groups that were deleted for lack of use. The queue is then saved too. */
+    public List<String> expiredGroups() {
+        return expiredGroups == null ? List.of() : expiredGroups;
     }
 
     /** Requests a write of the stream's changed cursors. */

@@ -321,6 +321,7 @@ public final class QueueState {
         fanOut.detached(consumer);
         if (consumer.group.consumers.isEmpty()) {
             step.tickBy(groups.nextEnd(groupTimeout));
+            shareRoom();
         }
         groups.wakeAll(consumer.group);
     }
@@ -446,12 +447,24 @@ public final class QueueState {
         return found.isPresent();
     }
 
+    /** Returns whether one of several groups would be deleted if its time were over now. */
+    public boolean mayExpire(String group) {
+        return groups.find(group).filter(this::mayExpire).isPresent();
+    }
+
+    private boolean mayExpire(ConsumerGroup group) {
+        return !isInUse(group)
+                && (dropsGroups
+                        || (!group.declared
+                                && !group.hasWork()
+                                && copies.waiting(group).isEmpty()));
+    }
+
     private void expireGroup(ConsumerGroup group) {
         if (groups.all().size() < 2) {
             return;
         }
-        if (isInUse(group)
-                || !(dropsGroups || (!group.declared && copies.waiting(group).isEmpty()))) {
+        if (!mayExpire(group)) {
             group.emptySince = step.now();
             return;
         }
@@ -459,6 +472,7 @@ public final class QueueState {
         for (Copy copy : copies.waiting(group)) {
             copies.giveUp(copy, new DeadLetterCause(reason, copy.failed, "", step.millis()));
         }
+        step.effects().expired(Objects.requireNonNullElse(group.name, ""));
         removeGroup(group);
     }
 

@@ -63,6 +63,8 @@ public final class RoamingConsumer implements NodeConsumer {
     /** The latest grant of a pull consumer. */
     private volatile @Nullable RoamingGrant grant;
 
+    private volatile boolean truncated;
+
     /** The time of the request that an owner has first accepted, or else of the last request. */
     private long seatedAt;
 
@@ -117,6 +119,16 @@ public final class RoamingConsumer implements NodeConsumer {
     @Override
     public String id() {
         return request.id();
+    }
+
+    @Override
+    public void noteGap() {
+        truncated = true;
+    }
+
+    @Override
+    public boolean truncated() {
+        return truncated;
     }
 
     @Override

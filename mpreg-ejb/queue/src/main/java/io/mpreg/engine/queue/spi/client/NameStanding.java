@@ -4,8 +4,8 @@ import io.mpreg.engine.queue.spi.QueueSubscription;
 import java.util.function.Supplier;
 
 /**
- * The cluster's knowledge of whether the receiver of a subscription queue will return. The defaults
- * are those of queues without a registry.
+ * The cluster's knowledge of whether the receiver of a subscription queue, or a consumer group,
+ * will return. The defaults are those of queues without a registry.
  *
  * <p><b>Threads.</b> Thread-safe. Only {@link #subscribed}, {@link #expires} and {@link #inherit}
  * block.
@@ -26,6 +26,16 @@ public interface NameStanding {
 
     /** Returns whether nobody is expected to read a queue again. */
     default boolean isOrphan(String queue) {
+        return false;
+    }
+
+    /** Returns whether a group was given up, and has no regular consumer. */
+    default boolean isOrphan(String queue, String group) {
+        return false;
+    }
+
+    /** Returns whether a group's new consumer follows a gap. An expiry is reported once. */
+    default boolean takeGap(String queue, String group) {
         return false;
     }
 

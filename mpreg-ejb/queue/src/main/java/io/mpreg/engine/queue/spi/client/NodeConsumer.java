@@ -14,6 +14,9 @@ public interface NodeConsumer extends Consumer, DistantConsumer {
     /** Gives a pull consumer credit for one take. Its previous grant must have ended. */
     PullGrant grant(int max);
 
+    /** Makes {@link #truncated} true. */
+    void noteGap();
+
     /** Ends the consumer and waits a bounded time for its listener. */
     void end(ConsumerEnd how);
 

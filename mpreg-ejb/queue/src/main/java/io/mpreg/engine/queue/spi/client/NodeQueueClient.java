@@ -55,6 +55,9 @@ public interface NodeQueueClient extends QueueClient {
             long maxBytes,
             DeliverySink<NodeDelivery> listener);
 
+    /** Works like {@link NameStanding#isOrphan(String, String)}. It does not block. */
+    boolean isOrphan(String queue, String group);
+
     /**
      * Lists a page of waiting messages.
      *
