@@ -2,9 +2,14 @@ package example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.LogLines;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.test.TestNode;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -101,6 +106,62 @@ class LongRetriesTest {
             assertThat(node.client().queues().deadLetters("plain", 9))
                     .extracting(DeadLetter::attempts)
                     .containsExactly(tries);
+        }
+    }
+
+    @ApplicationScoped
+    public static class Persistent {
+        @MpregConsumer(queue = "annotated", maxRetries = 25)
+        public void annotated(int order) {
+            throw new IllegalStateException("no");
+        }
+
+        @MpregConsumer(queue = "configured")
+        public void configured(int order) {
+            throw new IllegalStateException("no");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.5, 1", "0.6, 0"})
+    void moreRetriesThanTheDefaultDoNotEndEarlier(String edition, int dead) {
+        try (TestNode node = TestNode.start(Map.of(EDITION, edition), Persistent.class)) {
+            QueueClient queues = node.client().queues();
+            queues.configure(QueueSpec.builder("configured").maxRetries(25).build());
+            queues.send("annotated", 1);
+            queues.send("configured", 1);
+
+            node.advance(Duration.ofHours(2));
+
+            node.takeFailures();
+            assertThat(queues.deadLetters("annotated", 9)).hasSize(dead);
+            assertThat(queues.deadLetters("configured", 9)).hasSize(dead);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, time to live", "true, retention"})
+    void aFailingMessageThatReachesItsLimitLeavesItsErrorAndAnAlert(boolean stream, String limit) {
+        try (TestNode node = TestNode.start(Map.of(EDITION, "0.5"));
+                LogLines log = new LogLines("io.mpreg.engine.queue")) {
+            QueueClient queues = node.client().queues();
+            QueueSpec.Builder spec = QueueSpec.builder("q");
+            Duration life = Duration.ofMinutes(2);
+            queues.create((stream ? spec.retainTime(life) : spec.timeToLive(life)).build());
+            queues.consume(
+                    ConsumerSpec.of("q").group("g"),
+                    Integer.class,
+                    delivery -> delivery.nack(Refusal.requeue("no stock")));
+            Ulid id = queues.send("q", 1).messageId();
+
+            node.advance(Duration.ofMinutes(4));
+
+            node.takeFailures();
+            assertThat(log.with(id.toString()))
+                    .anySatisfy(line -> assertThat(line).contains(limit, "no stock"));
+            assertThat(node.client().monitor().alerts().items())
+                    .anyMatch(alert -> alert.type().equals("expired_failing"));
+            assertThat(queues.deadLetters("q", 9)).isEmpty();
         }
     }
 }

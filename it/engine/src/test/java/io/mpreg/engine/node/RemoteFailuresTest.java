@@ -25,6 +25,7 @@ import io.mpreg.api.topic.Publication;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
@@ -39,9 +40,14 @@ class RemoteFailuresTest {
     @TempDir Path data;
 
     private static MpregClient client(ThreadedNode lab, UnaryOperator<String> rewrite) {
+        return client(lab, "0.5", rewrite);
+    }
+
+    private static MpregClient client(
+            ThreadedNode lab, String edition, UnaryOperator<String> rewrite) {
         return lab.client(
                 "shop",
-                Codecs.inEdition(new ApplicationCodec.Unbound(Codecs.plain()), Edition.of("0.5")),
+                Codecs.inEdition(new ApplicationCodec.Unbound(Codecs.plain()), Edition.of(edition)),
                 inbound -> {
                     var session = lab.node.connect("shop", inbound);
                     return frame ->
@@ -201,6 +207,23 @@ class RemoteFailuresTest {
                                     .join())
                     .isTrue();
             assertThat(lab.node.queues().gauges().get("q").unacknowledged()).isEqualTo(kept);
+        }
+    }
+
+    /* With the ordinary limit of five minutes, these tries would take half an hour. */
+    @Test
+    void theLongPausesOfEdition06Arrive() {
+        try (ThreadedNode lab =
+                new ThreadedNode(
+                        data, ConfigKeys.settings(Map.of("mpreg.queue.long-backoff", "1ms")))) {
+            QueueClient queues = client(lab, "0.6", same -> same).queues();
+            queues.create(
+                    QueueSpec.builder("q").backoff(Duration.ofMillis(1)).maxRetries(25).build());
+            Ulid id = queues.send("q", 1).messageId();
+            queues.<Integer>consume(
+                    ConsumerSpec.of("q"), Integer.class, one -> one.nack(Refusal.requeue("no")));
+
+            await().until(() -> queues.deadLetter("q", id).isPresent());
         }
     }
 }

@@ -4,6 +4,7 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.ExceptionText;
@@ -98,6 +99,9 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
                 Request.of(
                         operation,
                         spec.id(id).autoAck(false).prefetch(Math.max(0, spec.prefetch())));
+        if (listener.codec().edition().has(EditionOption.LONG_PAUSES)) {
+            request = request.with(ConsumerForms.LONG_PAUSES, true);
+        }
         return longRetries ? request.with(ConsumerForms.LONG_RETRIES, true) : request;
     }
 

@@ -197,6 +197,13 @@ public enum EditionOption {
     SET_ASIDE(false, false, false, false, true),
 
     /**
+     * If a queue's {@code maxRetries} is 19 or more, a consumer's pauses grow up to {@code
+     * mpreg.queue.long-backoff}, so that more tries never end sooner than the default 20. If false,
+     * they grow up to 5 minutes.
+     */
+    LONG_PAUSES(false, false, false, false, true),
+
+    /**
      * A value in the topic of a {@code Sender} keeps its vowel, tone and accent marks, so that a
      * pattern with the same word matches. If false, they are escaped as in a cache key, with a
      * warning.

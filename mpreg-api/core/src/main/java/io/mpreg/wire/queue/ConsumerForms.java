@@ -49,6 +49,9 @@ public final class ConsumerForms {
      */
     public static final String LONG_RETRIES = "longRetries";
 
+    /** Another such flag, for {@link io.mpreg.api.edition.EditionOption#LONG_PAUSES}. */
+    public static final String LONG_PAUSES = "longPauses";
+
     /** The flag in a reply that has the value of {@code Consumer.truncated}. */
     public static final String TRUNCATED = "truncated";
 

@@ -47,6 +47,16 @@ public enum AlertType {
             1,
             100,
             "The dead letters of queue '{subject}' have grown by {value} in five minutes"),
+    /**
+     * The messages whose time to live or retention has ended in five minutes while they were
+     * failing.
+     */
+    EXPIRED_FAILING(
+            "queue",
+            Unit.COUNT,
+            1,
+            100,
+            "The messages of queue '{subject}' that expired while they were failing have grown by {value} in five minutes; the node's log has their errors"),
     /** The messages that a stream's groups have missed in five minutes. */
     MISSED_MESSAGES(
             "queue",

@@ -67,6 +67,7 @@ final class NodeAlerts implements AutoCloseable {
     private final Duration interval;
     private final File data;
     private final CounterGrowth deadLetters = new CounterGrowth();
+    private final CounterGrowth expiredFailing = new CounterGrowth();
     private final MisspeltQueues misspelt = new MisspeltQueues();
     private final Map<String, StreamWatch> streams = new HashMap<>();
     private long refusals;
@@ -284,6 +285,7 @@ final class NodeAlerts implements AutoCloseable {
     private void measureQueues(Alerts.Readings readings) {
         Map<String, Long> totals = new HashMap<>();
         Map<String, Long> present = new HashMap<>();
+        Map<String, Long> expired = new HashMap<>();
         Map<String, QueueGauges> queues = systems.queues().gauges();
         streams.keySet().retainAll(queues.keySet());
         misspelt.review(queues, systems.queues().catalog()::names);
@@ -335,12 +337,18 @@ final class NodeAlerts implements AutoCloseable {
                         readings.add(AlertType.HOLD_AGE, name, queue.oldestHoldMs() / 1e3);
                     }
                     totals.put(name, queue.counts().dead());
+                    expired.put(name, queue.counts().expiredFailing());
                     present.put(name, (long) queue.dead());
                 });
         // A follower has files of streams that it does not serve.
         systems.replicas()
                 .damagedFiles()
                 .forEach((name, files) -> StreamWatch.damaged(name, files, readings));
+        expiredFailing
+                .update(expired, systems.platform().clock().nanos())
+                .forEach(
+                        (queue, growth) ->
+                                readings.add(AlertType.EXPIRED_FAILING, queue, (double) growth));
         // A redrive or a purge ends the alert.
         deadLetters
                 .update(totals, systems.platform().clock().nanos())

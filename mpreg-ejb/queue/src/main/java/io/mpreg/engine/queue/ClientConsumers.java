@@ -2,6 +2,7 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.pull.PullConsumer;
@@ -51,7 +52,7 @@ record ClientConsumers(
         Supplier<NameStanding> standing) {
 
     <T> NodeConsumer consume(ConsumerSpec spec, Type type, DeliveryListener<T> listener) {
-        return attach(spec, type, sink(listener), client(hasLongRetries(listener)));
+        return attach(spec, type, sink(listener), client(hasLongRetries(listener), false));
     }
 
     <T> PullConsumer<T> openPull(ConsumerSpec spec, Type type) {
@@ -64,7 +65,7 @@ record ClientConsumers(
                         attachPull(
                                 spec.autoAck(false),
                                 terms.payload(),
-                                client(hasLongRetries(terms.marked(listener))),
+                                client(hasLongRetries(terms.marked(listener)), false),
                                 sink(listener)));
     }
 
@@ -72,8 +73,11 @@ record ClientConsumers(
         return OrdinaryRetries.areLengthened(context.codec().edition(), listener);
     }
 
-    private LocalConsumer.Client client(boolean longRetries) {
-        return new LocalConsumer.Client(context, completions).retrying(longRetries);
+    private LocalConsumer.Client client(boolean longRetries, boolean longPauses) {
+        return new LocalConsumer.Client(context, completions)
+                .retrying(
+                        longRetries,
+                        longPauses || context.codec().edition().has(EditionOption.LONG_PAUSES));
     }
 
     private DeliverySink<NodeDelivery> sink(DeliveryListener<?> listener) {
@@ -95,7 +99,8 @@ record ClientConsumers(
 
     NodeConsumer attach(
             ConsumerSpec spec, boolean longRetries, DeliverySink<NodeDelivery> listener) {
-        return attach(spec, Payload.class, listener, client(longRetries));
+        return attach(
+                spec, Payload.class, listener, client(longRetries, listener.asksForLongPauses()));
     }
 
     NodeTakes attachPull(
@@ -109,7 +114,7 @@ record ClientConsumers(
                 Payload.class,
                 new LocalConsumer.Client(
                                 context, completions, maxBytes, Optional.empty(), Seat.NONE)
-                        .retrying(longRetries),
+                        .retrying(longRetries, listener.asksForLongPauses()),
                 listener);
     }
 

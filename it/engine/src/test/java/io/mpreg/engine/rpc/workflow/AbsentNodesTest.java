@@ -8,6 +8,7 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.WorkflowFunctions;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.registry.RegistrySteps;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -291,5 +292,16 @@ class AbsentNodesTest extends ClusterFixture {
         lab.pass(200_000);
 
         assertThat(status("w").reason()).contains("cannot end");
+    }
+
+    @Test
+    void aSignalWithMarksInItsNameWaitsForTheUpgrade() {
+        lab = new RegistrySteps(1);
+        lab.network().installRelease(ReleaseLevel.V0_5, "b");
+        lab.form("a", "b", "c");
+
+        submit("a", "plain", PAID);
+        assertThatThrownBy(() -> submit("a", "w", echo("paid", Ref.signal("भुगतान"))))
+                .hasMessageContaining("needs the release level 0.6");
     }
 }

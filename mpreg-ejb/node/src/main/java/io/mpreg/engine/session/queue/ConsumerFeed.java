@@ -41,6 +41,7 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
     final SessionCore session;
     private final String id;
     final boolean autoAck;
+    private final boolean longPauses;
     private final Map<String, ConsumerFeed> consumers;
     private final Map<String, ConsumerFeed> index;
     private volatile boolean live = true;
@@ -66,11 +67,13 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
             SessionCore session,
             String id,
             boolean autoAck,
+            boolean longPauses,
             Map<String, ConsumerFeed> consumers,
             Map<String, ConsumerFeed> index) {
         this.session = session;
         this.id = id;
         this.autoAck = autoAck;
+        this.longPauses = longPauses;
         this.consumers = consumers;
         this.index = index;
         this.window = new DeliveryWindow<>(session.host().settings().windowBytes());
@@ -210,6 +213,11 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
         if (to != null) {
             to.request(deliveries);
         }
+    }
+
+    @Override
+    public boolean asksForLongPauses() {
+        return longPauses;
     }
 
     @Override

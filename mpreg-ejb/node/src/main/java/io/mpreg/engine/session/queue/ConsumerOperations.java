@@ -81,7 +81,14 @@ public final class ConsumerOperations {
         session.admission()
                 .checkRegistrationLimit("consumers", consumers.size(), consumers.containsKey(id));
         int prefetch = Math.min(asked.prefetch(), ConsumerSpec.MAX_PREFETCH);
-        ConsumerFeed feed = new ConsumerFeed(session, id, asked.autoAck(), consumers, deliveries);
+        ConsumerFeed feed =
+                new ConsumerFeed(
+                        session,
+                        id,
+                        asked.autoAck(),
+                        fields.flag(ConsumerForms.LONG_PAUSES),
+                        consumers,
+                        deliveries);
         ConsumerSpec spec = asked.id(id).prefetch(prefetch).autoAck(false);
         boolean longRetries = fields.flag(ConsumerForms.LONG_RETRIES);
         NodeConsumer consumer;

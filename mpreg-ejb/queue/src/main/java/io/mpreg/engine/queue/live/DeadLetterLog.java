@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.live;
 
 import io.mpreg.engine.queue.state.QueueEffects.Death;
+import io.mpreg.engine.queue.state.QueueEffects.Fate;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
@@ -56,7 +57,7 @@ final class DeadLetterLog {
                 + " of queue '"
                 + name
                 + (death.group().isEmpty() ? "" : "' for group '" + LogText.of(death.group()))
-                + (death.kept() ? "' is a dead letter" : "' is dropped")
+                + (death.fate() == Fate.DEAD_LETTER ? "' is a dead letter" : "' is dropped")
                 + (count == 1 ? "" : ", as the last of " + count + " within a minute")
                 + ": "
                 + LogText.message(death.cause().reason())
@@ -64,10 +65,15 @@ final class DeadLetterLog {
                         .exception()
                         .map(one -> " (" + LogText.of(one.type()) + ")")
                         .orElse("")
-                + (death.kept()
-                        ? ". See 'mpreg queue dead %s', remove the cause, and run 'mpreg queue redrive %s'"
-                                .formatted(name, name)
-                        : ". To keep such messages, run 'mpreg queue configure %s deadLetter=true'"
-                                .formatted(name));
+                + switch (death.fate()) {
+                    case DEAD_LETTER ->
+                            ". See 'mpreg queue dead %s', remove the cause, and run 'mpreg queue redrive %s'"
+                                    .formatted(name, name);
+                    case DROPPED ->
+                            ". To keep such messages, run 'mpreg queue configure %s deadLetter=true'"
+                                    .formatted(name);
+                    case EXPIRED ->
+                            ". To get dead letters instead, set a maxRetries whose tries end before that limit";
+                };
     }
 }

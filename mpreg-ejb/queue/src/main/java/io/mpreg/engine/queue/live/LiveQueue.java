@@ -498,7 +498,8 @@ public final class LiveQueue implements StreamHost, RecordHost {
         if (stream == null && !from.equals(StreamPosition.NEXT)) {
             throw QueueArguments.noStream("from", name, "a start at " + from);
         }
-        DispatchOptions options = DispatchOptions.of(spec, client.pulls(), client.longRetries());
+        DispatchOptions options =
+                DispatchOptions.of(spec, client.pulls(), client.longRetries(), client.longPauses());
         checkSelector(options);
         LocalConsumer.Request request =
                 new LocalConsumer.Request(spec, options, id, client, type, listener);

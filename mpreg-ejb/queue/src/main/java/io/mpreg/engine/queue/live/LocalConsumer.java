@@ -99,7 +99,8 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer {
             Optional<String> otherNode,
             Seat seat,
             boolean pulls,
-            boolean longRetries) {
+            boolean longRetries,
+            boolean longPauses) {
         /** Creates the client of a consumer whose settlements renew its credit. */
         public Client(
                 ClientContext context,
@@ -107,7 +108,7 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer {
                 long maxUnsettledBytes,
                 Optional<String> otherNode,
                 Seat seat) {
-            this(context, completions, maxUnsettledBytes, otherNode, seat, false, false);
+            this(context, completions, maxUnsettledBytes, otherNode, seat, false, false, false);
         }
 
         /** Creates a client on this node, whose deliveries only the prefetch limits. */
@@ -118,19 +119,45 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer {
         /** Returns this client for a consumer that follows its queue. */
         public Client at(Seat place) {
             return new Client(
-                    context, completions, maxUnsettledBytes, otherNode, place, pulls, longRetries);
+                    context,
+                    completions,
+                    maxUnsettledBytes,
+                    otherNode,
+                    place,
+                    pulls,
+                    longRetries,
+                    longPauses);
         }
 
         /** Returns this client for a pull consumer. */
         public Client pulling() {
             return new Client(
-                    context, completions, maxUnsettledBytes, otherNode, seat, true, longRetries);
+                    context,
+                    completions,
+                    maxUnsettledBytes,
+                    otherNode,
+                    seat,
+                    true,
+                    longRetries,
+                    longPauses);
         }
 
         /** Returns this client for a consumer with or without long retries. */
         public Client retrying(boolean isLong) {
+            return retrying(isLong, false);
+        }
+
+        /** Returns this client for a consumer that may also ask for long pauses. */
+        public Client retrying(boolean isLong, boolean pausesLong) {
             return new Client(
-                    context, completions, maxUnsettledBytes, otherNode, seat, pulls, isLong);
+                    context,
+                    completions,
+                    maxUnsettledBytes,
+                    otherNode,
+                    seat,
+                    pulls,
+                    isLong,
+                    pausesLong);
         }
 
         /**

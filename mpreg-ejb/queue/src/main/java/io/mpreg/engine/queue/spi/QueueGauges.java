@@ -60,6 +60,8 @@ public record QueueGauges(
      * @param forgottenKeys the ordering keys without messages that their bound has taken from their
      *     consumers
      * @param unreadable the deliveries that their consumers could not decode
+     * @param expiredFailing the messages whose time to live or retention ended while they were
+     *     failing
      */
     public record Counts(
             long sent,
@@ -71,6 +73,7 @@ public record QueueGauges(
             long rescans,
             long forgottenKeys,
             long unreadable,
+            long expiredFailing,
             double sentPerSecond,
             double acknowledgedPerSecond) {}
 }

@@ -110,7 +110,13 @@ public final class Deliveries {
                         : lengthened.isLengthenedAt(failed.failed - 1)
                                 || groups.at(failed.group).consumers.stream()
                                         .anyMatch(one -> one.options.longRetries());
-        return isLong ? lengthened : redelivery;
+        RedeliveryPolicy policy = isLong ? lengthened : redelivery;
+        // A run of a schedule must not keep the later ones out for days.
+        return delivery != null
+                        && delivery.consumer().options.longPauses()
+                        && failed.terms.seriesKey(failed.id()) == null
+                ? policy.withLongPauses(limits)
+                : policy;
     }
 
     /** Returns whether a copy waits for an attempt that only long retries give it. */
@@ -573,7 +579,27 @@ public final class Deliveries {
         }
     }
 
+    /** Leaves a trace of a copy that has been failing, before a limit of its queue ends it. */
+    void reportExpiry(Copy copy, String limit) {
+        String error = copies.notes.error(copy);
+        if (copy.failed > 0 || !error.isEmpty()) {
+            counters.expiredFailing++;
+            String reason = "its " + limit + " has ended while it was failing: " + error;
+            step.effects()
+                    .expired(
+                            copy,
+                            copies.groupOf(copy),
+                            new DeadLetterCause(
+                                    reason,
+                                    copy.failed,
+                                    error,
+                                    step.millis(),
+                                    copies.notes.exception(copy)));
+        }
+    }
+
     void expire(Copy copy, Event event) {
+        reportExpiry(copy, "time to live");
         counters.expired++;
         if (copies.subscription != null) {
             copies.subscription.report(copy, DroppedMessage.Cause.EXPIRED);

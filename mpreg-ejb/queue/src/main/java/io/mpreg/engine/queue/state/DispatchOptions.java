@@ -10,17 +10,24 @@ import io.mpreg.engine.selector.MessageSelector;
  *
  * @param pulls true if it has only {@link OneShotCredit}
  * @param longRetries true if its failures follow {@link RedeliveryPolicy#lengthened}
+ * @param longPauses true if they follow {@link RedeliveryPolicy#withLongPauses}
  */
 public record DispatchOptions(
-        MessageSelector selector, boolean keyAffinity, boolean pulls, boolean longRetries) {
+        MessageSelector selector,
+        boolean keyAffinity,
+        boolean pulls,
+        boolean longRetries,
+        boolean longPauses) {
 
     /** Returns the options of a specification, or refuses its selector. */
-    public static DispatchOptions of(ConsumerSpec spec, boolean pulls, boolean longRetries) {
+    public static DispatchOptions of(
+            ConsumerSpec spec, boolean pulls, boolean longRetries, boolean longPauses) {
         return new DispatchOptions(
                 MessageSelector.parse("selector", spec.selector()),
                 spec.keyAffinity(),
                 pulls,
-                longRetries);
+                longRetries,
+                longPauses);
     }
 
     public boolean selects() {

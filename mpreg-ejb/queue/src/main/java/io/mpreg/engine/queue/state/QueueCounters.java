@@ -32,6 +32,7 @@ final class QueueCounters {
     long rescans;
     long forgottenKeys;
     long unreadable;
+    long expiredFailing;
 
     private final EventRate sending;
     private final EventRate delivering;
@@ -112,6 +113,7 @@ final class QueueCounters {
                 rescans,
                 forgottenKeys,
                 unreadable,
+                expiredFailing,
                 sending.perSecond(now),
                 acknowledging.perSecond(now));
     }

@@ -131,13 +131,29 @@ public final class QueueEffects {
     /**
      * A copy that the queue has given up.
      *
-     * @param kept false if the queue keeps no dead letters
      * @param count the number of such copies in its step
      */
-    public record Death(Ulid id, String group, DeadLetterCause cause, boolean kept, int count) {}
+    public record Death(Ulid id, String group, DeadLetterCause cause, Fate fate, int count) {}
+
+    /** The ends of a copy that has failed. */
+    public enum Fate {
+        DEAD_LETTER,
+        /** Its queue keeps no dead letters. */
+        DROPPED,
+        /** Its time to live or the retention has ended before its tries. */
+        EXPIRED
+    }
 
     void died(Copy copy, String group, DeadLetterCause cause, boolean kept) {
-        death = new Death(copy.id(), group, cause, kept, death == null ? 1 : death.count + 1);
+        ended(copy, group, cause, kept ? Fate.DEAD_LETTER : Fate.DROPPED);
+    }
+
+    void expired(Copy copy, String group, DeadLetterCause cause) {
+        ended(copy, group, cause, Fate.EXPIRED);
+    }
+
+    private void ended(Copy copy, String group, DeadLetterCause cause, Fate fate) {
+        death = new Death(copy.id(), group, cause, fate, death == null ? 1 : death.count + 1);
     }
 
     public Optional<Death> lastDeath() {

@@ -38,6 +38,13 @@ final class RedeliveryPolicy {
                 : new RedeliveryPolicy(settings, LongRetries.RETRIES, node.longBackoff());
     }
 
+    /** Returns a policy that does not end before the long retries do, unless it has fewer tries. */
+    RedeliveryPolicy withLongPauses(QueueEngineSettings node) {
+        return maxRetries < LongRetries.RETRIES
+                ? this
+                : new RedeliveryPolicy(settings, maxRetries, node.longBackoff());
+    }
+
     boolean isLengthened() {
         return maxRetries > settings.maxRetries();
     }

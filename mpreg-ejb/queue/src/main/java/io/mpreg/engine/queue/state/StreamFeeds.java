@@ -229,6 +229,7 @@ public final class StreamFeeds {
     }
 
     private void miss(Copy.Streamed copy) {
+        deliveries.reportExpiry(copy, "retention");
         copies.fire(copy, Event.DROP);
         copy.feed.miss(copy.offset(), copy.missed());
         countMissed(groups.at(copy.group), copy.feed, 1);

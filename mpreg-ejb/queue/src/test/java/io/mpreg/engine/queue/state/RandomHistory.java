@@ -354,7 +354,8 @@ final class RandomHistory {
                                 choosy && random.nextBoolean() ? SOME : MessageSelector.ALL,
                                 choosy && random.nextBoolean(),
                                 choosy && random.nextInt(3) == 0,
-                                members.size() % 2 == 1));
+                                members.size() % 2 == 1,
+                                false));
         members.add(member);
         state.attach(
                 member,

@@ -12,6 +12,7 @@ record AttachRequest(
         Caller caller,
         Seat seat,
         boolean pulls,
-        boolean longRetries) {
+        boolean longRetries,
+        boolean longPauses) {
     static final Form<AttachRequest> FORM = Form.exact(AttachRequest.class).build();
 }

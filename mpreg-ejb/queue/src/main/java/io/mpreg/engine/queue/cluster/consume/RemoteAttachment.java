@@ -92,7 +92,8 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
                         request.client().context().caller(),
                         seat,
                         request.client().pulls(),
-                        request.client().longRetries());
+                        request.client().longRetries(),
+                        request.client().longPauses());
         CompletableFuture<Boolean> answer =
                 link.ask(
                         ConsumerChannel.ATTACH,

@@ -60,7 +60,7 @@ final class ServedConsumer {
                                 Math.min(MAX_UNSETTLED_BYTES, shared.memory.limit() / MEMORY_PART),
                                 Optional.of(channel.node()),
                                 request.seat())
-                        .retrying(request.longRetries());
+                        .retrying(request.longRetries(), request.longPauses());
         consumer =
                 queue.attach(
                         request.spec(),
