@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
@@ -20,7 +21,9 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.workflow.Decision;
+import io.mpreg.engine.declaration.Declarations;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.registry.RegistrySteps;
 import io.mpreg.wire.name.ArchiveName;
 import io.mpreg.wire.rpc.FunctionSignature;
@@ -278,6 +281,48 @@ class OwnedFunctionsTest {
     }
 
     @Test
+    void aRenamedApplicationInTheServerTakesItOverWithoutARight() {
+        start(true, "deny administer on # to everyone except role:admin");
+        deploy(SHOP, PAY, TAX).run();
+
+        deploy(Caller.local("store"), PAY, TAX);
+        publish("placed", 1);
+
+        assertThat(calls).containsExactly("store 1");
+    }
+
+    @Test
+    void theRuleInTheDenialHandsItToAnotherUserForGood() {
+        start(true);
+        deploy(remote("shop", "client"), "shop", PAY).run();
+        String rule = "allow administer on pay to user:\"bob\"";
+        assertThatThrownBy(() -> provide(client("a", BOB), "bob", PAY))
+                .hasMessageContaining("mpreg rule put NAME '" + rule + "'");
+        Permissions ada = lab.node("a").gate().permissions(remote("ada", "admin"));
+
+        lab.node("a").access().put(ada, "move", rule);
+        deploy(BOB, "store", PAY).run();
+        lab.node("a").access().remove(ada, "move");
+
+        deploy(BOB, "store", PAY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{",
+                "{\"application\":\"bank\"}",
+                "{\"application\":\"shop\",\"functions\":[{\"function\":\"f\",\"version\":\"x\"}]}"
+            })
+    void anEditedStatementOfABackupIsRefused(String statement) {
+        start(true);
+        deploy(SHOP, PAY);
+        lab.node("a").declarations().save().forEach(Declarations::verify);
+
+        assertThatThrownBy(() -> Declarations.verify("shop ", statement));
+    }
+
+    @Test
     void itsApplicationKeepsItAsAnyUserAndInAnyVersion() {
         start(true, "deny administer on # to application:shop");
         deploy(SHOP, PAY, TAX).run();
@@ -301,6 +346,34 @@ class OwnedFunctionsTest {
         publish("placed", 1);
 
         assertThat(calls).containsExactly("shop 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, mine", "false, mine", "true, ''", "false, ''"})
+    void aNeighbourOnAnOpenNodeTakesNeitherItsTopicsNorItsMessages(boolean inServer, String topic) {
+        start(false);
+        Caller shop = inServer ? SHOP : anonymous(1);
+        Caller neighbour = inServer ? Caller.local("bank") : anonymous(2);
+        deploy(shop, "shop", TAX).run();
+        publish("placed", 1, 2, 3, 4, 5);
+
+        try {
+            deploy(
+                            neighbour,
+                            "bank",
+                            topic.isEmpty()
+                                    ? FunctionSpec.named("tax")
+                                    : FunctionSpec.named("tax").topics(topic))
+                    .run();
+        } catch (MpregException refused) {
+            assertThat(refused)
+                    .hasMessageContainingAll(
+                            "[placed]", "shop", "mpreg queue rm mpreg.durable.function.tax");
+        }
+        publish("placed", 6, 7, 8, 9, 10);
+        deploy(shop, "shop", TAX);
+
+        assertThat(calls).hasSize(10).allMatch(call -> call.startsWith("shop "));
     }
 
     private Runnable subscribe(Caller caller, String application, SubscriptionSpec spec) {
@@ -343,5 +416,47 @@ class OwnedFunctionsTest {
         publish("paid", 3);
 
         assertThat(calls).containsExactly("shop 1", "shop 2", "shop 3");
+    }
+
+    @Test
+    void anOperatorHandsItOverByDeletingItsQueue() {
+        start(false);
+        deploy(SHOP, TAX).run();
+        lab.at("b").delete("mpreg.durable.function.tax");
+
+        deploy(Caller.local("bank"), FunctionSpec.named("tax").topics("mine"));
+        publish("mine", 1);
+
+        assertThat(calls).containsExactly("bank 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shop-1.1", "store"})
+    void aNewVersionChangesItsTopicsAlsoAfterARenaming(String next) {
+        start(false);
+        deploy(SHOP, TAX).run();
+        publish("placed", 1);
+        deploy(Caller.local(next), TAX).run();
+
+        deploy(Caller.local(next), FunctionSpec.named("tax").topics("paid"));
+        publish("placed", 2);
+        publish("paid", 3);
+
+        assertThat(calls).map(call -> call.split(" ", -1)[1]).containsExactly("1", "3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void applicationsThatShareItKeepEachOthersTopics(boolean firstLeaves) {
+        start(false);
+        Runnable shop = deploy(SHOP, TAX);
+        Runnable bank = deploy(Caller.local("bank"), FunctionSpec.named("tax").topics("paid"));
+
+        (firstLeaves ? shop : bank).run();
+        lab.pass(10_000);
+        publish("placed", 1);
+        publish("paid", 2);
+
+        assertThat(calls).hasSize(2);
     }
 }

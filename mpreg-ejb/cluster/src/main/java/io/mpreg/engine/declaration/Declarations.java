@@ -3,11 +3,11 @@ package io.mpreg.engine.declaration;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.gate.FunctionOwner;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.DefinitionKind;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.wire.form.Form;
+import io.mpreg.wire.name.Version;
 import io.mpreg.wire.rpc.FunctionSignature;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,7 +39,7 @@ public final class Declarations {
      * @param removed the functions of its earlier starts that it now lacks, the latest first
      * @param local whether the application is in a server; false if a node of 0.5.0 has stored it
      */
-    private record Statement(
+    record Statement(
             String application,
             List<String> definitions,
             List<FunctionSignature> functions,
@@ -74,30 +73,21 @@ public final class Declarations {
             return !functions.isEmpty() || !removed.isEmpty();
         }
 
-        /**
-         * Returns the owners of each function. An anonymous client owns nothing, so that it can log
-         * in once its node is secured.
-         */
-        Map<String, List<FunctionOwner>> owners(String principal) {
-            List<FunctionOwner> all = new ArrayList<>();
-            if (local) {
-                all.add(FunctionOwner.of("", application));
-            }
-            if (!principal.isEmpty()) {
-                all.add(FunctionOwner.of(principal, application));
-            }
-            List<FunctionOwner> ofPrivate =
-                    all.stream().map(one -> one.keptFor(all.getFirst())).toList();
-            Set<String> entries = Set.copyOf(definitions);
-            Map<String, List<FunctionOwner>> byFunction = new HashMap<>();
-            for (FunctionSignature one : functions) {
-                byFunction.put(
-                        one.function(),
-                        entries.contains(FunctionSignature.export(one.function()))
-                                ? all
-                                : ofPrivate);
-            }
-            return byFunction;
+        /** Returns the user in a key; empty if that is no key of this application. */
+        Optional<String> principalIn(String key) {
+            return key.startsWith(application + " ")
+                    ? Optional.of(key.substring(application.length() + 1))
+                    : Optional.empty();
+        }
+
+        /** Returns the part about its present functions. */
+        Statement ofFunctions() {
+            List<String> exports =
+                    functions.stream()
+                            .map(one -> FunctionSignature.export(one.function()))
+                            .filter(Set.copyOf(definitions)::contains)
+                            .toList();
+            return new Statement(application, exports, functions, List.of(), local);
         }
     }
 
@@ -121,13 +111,10 @@ public final class Declarations {
     private final StartFiles startFiles;
     private final DeclaredReceivers receivers;
     private final DeclaredTopics topics;
+    private final DeclaredOwners owners;
 
     /** The stored statements, by user and application. */
     private final Map<String, byte[]> statements = new ConcurrentHashMap<>();
-
-    /** The owners of the functions in each statement, in the order of the keys. */
-    private final Map<String, Map<String, List<FunctionOwner>>> owners =
-            new ConcurrentSkipListMap<>();
 
     private volatile Set<String> ofStartFile = Set.of();
     private volatile BooleanSupplier imported = () -> true;
@@ -137,6 +124,7 @@ public final class Declarations {
     public Declarations(Registry registry, Optional<Cluster> cluster, String node) {
         this.receivers = new DeclaredReceivers(registry, cluster, node);
         this.topics = new DeclaredTopics(registry, receivers);
+        this.owners = new DeclaredOwners(receivers);
         this.registry = registry;
         this.startFiles = new StartFiles(registry, node);
         registry.watch(KIND, this::changed);
@@ -147,11 +135,7 @@ public final class Declarations {
                 .ifPresentOrElse(
                         stored -> {
                             statements.put(key, stored.value());
-                            Statement statement = FORM.fromBytes(stored.value());
-                            owners.put(
-                                    key,
-                                    statement.owners(
-                                            key.substring(statement.application.length() + 1)));
+                            owners.put(key, FORM.fromBytes(stored.value()));
                         },
                         () -> {
                             statements.remove(key);
@@ -271,54 +255,46 @@ public final class Declarations {
         return all;
     }
 
-    /** Returns the applications that declare a function, whether or not they run. */
-    public List<FunctionOwner> declarers(String function) {
-        return Stream.concat(
-                        owners.values().stream()
-                                .flatMap(all -> all.getOrDefault(function, List.of()).stream()),
-                        receivers.applications(ReceiverKeys.ofName("function", function)).stream()
-                                .filter(application -> !ReceiverKeys.isAnonymous(application))
-                                .map(ReceiverKeys::ownerOf))
-                .toList();
-    }
-
     /** Returns the statements about functions by their keys, for a backup. */
     public Map<String, String> save() {
         Map<String, String> saved = new TreeMap<>();
         statements.forEach(
                 (key, stored) -> {
-                    Statement whole = FORM.fromBytes(stored);
-                    if (!whole.functions.isEmpty()) {
-                        List<String> exports =
-                                whole.functions.stream()
-                                        .map(one -> FunctionSignature.export(one.function()))
-                                        .filter(whole.definitions::contains)
-                                        .toList();
-                        Statement part =
-                                new Statement(
-                                        whole.application,
-                                        exports,
-                                        whole.functions,
-                                        List.of(),
-                                        whole.local);
+                    Statement part = FORM.fromBytes(stored).ofFunctions();
+                    if (part.hasFunctions()) {
                         saved.put(key, new String(FORM.toBytes(part), StandardCharsets.UTF_8));
                     }
                 });
         return saved;
     }
 
+    /** Throws unless a text is a statement of {@link #save} with this key. */
+    public static void verify(String key, String saved) {
+        Statement statement = FORM.fromBytes(saved.getBytes(StandardCharsets.UTF_8));
+        statement.functions.forEach(one -> Version.parse("version", one.version()));
+        if (statement.principalIn(key).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the functions of an application have the key of another");
+        }
+    }
+
     /**
-     * Restores a statement of {@link #save}, unless its application has made one since. It blocks.
+     * Restores a {@linkplain #verify verified} statement, unless its application has made one
+     * since. It blocks.
      */
     public void restore(String key, String saved) {
         byte[] value = saved.getBytes(StandardCharsets.UTF_8);
-        if (key.startsWith(FORM.fromBytes(value).application + " ") && hasRoom(key, value.length)) {
+        if (hasRoom(key, value.length)) {
             registry.await(
                     registry.update(
                             KIND,
                             key,
                             present -> Optional.of(present.map(Definition::value).orElse(value))));
         }
+    }
+
+    public DeclaredOwners owners() {
+        return owners;
     }
 
     public DeclaredTopics topics() {

@@ -101,19 +101,28 @@ public final class DeclaredTopics {
         if (conflict.isPresent()) {
             throw conflict.get();
         }
-        stored.keys().stream()
-                .filter(receiver -> receivers.applications(receiver).size() < 2)
-                .forEach(receiver -> stored.change(receiver, present -> Optional.empty()));
         List<String> all = receivers.applications(use.receiver);
-        if (all.size() > 1) {
-            all.stream()
-                    .filter(application -> receivers.runs(application, use.client))
-                    .findFirst()
-                    .ifPresent(own -> hold(use, own, all));
+        if (all.size() < 2) {
+            drop(use.receiver);
+            return;
+        }
+        all.stream()
+                .filter(application -> receivers.runs(application, use.client))
+                .findFirst()
+                .ifPresent(own -> hold(use, own, all));
+    }
+
+    private void drop(String receiver) {
+        if (stored.find(receiver).isPresent() && receivers.applications(receiver).size() < 2) {
+            stored.change(receiver, present -> Optional.empty());
         }
     }
 
     private void hold(Use use, String own, List<String> declarers) {
+        if (stored.find(use.receiver).isEmpty()) {
+            // A new record removes those of deleted receivers, which no client uses any more.
+            stored.keys().forEach(this::drop);
+        }
         List<String> running = declarers.stream().filter(receivers::runs).toList();
         stored.change(
                 use.receiver,

@@ -116,8 +116,16 @@ public final class CallRights {
                     (providersHere(caller, function).isEmpty()
                                     ? "the application of somebody else declares it, and is away"
                                     : "somebody else provides it")
-                            + "; choose another name, or get a rule that allows administer on it");
+                            + "; choose another name, or have an admin run: mpreg rule put NAME 'allow administer on %s to %s'"
+                                    .formatted(function, subject(caller.caller())));
         }
+    }
+
+    private static String subject(Caller caller) {
+        if (caller.principal().isEmpty()) {
+            return caller.isAnonymous() ? "anonymous" : "application:" + caller.application();
+        }
+        return "user:\"" + caller.principal() + '"';
     }
 
     private static boolean mayProvide(Permissions caller, String function) {
@@ -125,9 +133,14 @@ public final class CallRights {
             return true;
         }
         List<FunctionOwner> providers = providersHere(caller, function);
-        return providers.isEmpty()
-                ? caller.declarersOf(function).isEmpty() || declares(caller, function)
-                : providers.stream().anyMatch(one -> caller.owns(one.name()));
+        if (!providers.isEmpty()) {
+            return providers.stream().anyMatch(one -> caller.owns(one.name()));
+        }
+        // An application without a user was deployed by the server's operator, perhaps as a
+        // successor.
+        return caller.caller().principal().isEmpty()
+                || caller.declarersOf(function).isEmpty()
+                || declares(caller, function);
     }
 
     private static boolean declares(Permissions caller, String function) {

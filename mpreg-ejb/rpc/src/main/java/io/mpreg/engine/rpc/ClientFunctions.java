@@ -92,7 +92,7 @@ final class ClientFunctions {
                                         System.Logger.Level.WARNING,
                                         "{0}",
                                         LogText.of(why.toString())));
-        topics.bind(spec);
+        topics.bind(spec, owner.caller());
         return registration;
     }
 
@@ -103,7 +103,7 @@ final class ClientFunctions {
             FunctionHandler handler,
             Consumer<MpregException> revoked) {
         Registration registration = watch(spec, options, handler, revoked);
-        bound = topics.bindAsync(spec);
+        bound = topics.bindAsync(spec, owner.caller());
         return registration;
     }
 
@@ -151,6 +151,7 @@ final class ClientFunctions {
             throw OpenRequests.stopping();
         }
         FunctionDescriptor descriptor = admit(owner, spec);
+        topics.admit(spec, owner.caller());
         Permissions permissions = owner.permissions();
         Provided entry = new Provided(descriptor.name(), descriptor.version());
         if (!provided.add(entry)) {

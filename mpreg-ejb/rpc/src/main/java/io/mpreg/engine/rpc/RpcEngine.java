@@ -332,7 +332,8 @@ public final class RpcEngine implements AutoCloseable {
      * with open workflows.
      */
     public void follow(Declarations declarations) {
-        own.gate().findDeclarersBy(declarations::declarers);
+        own.gate().findDeclarersBy(declarations.owners()::of);
+        topics.follow(declarations.topics());
         fit.follow(
                 declarations,
                 new Scheduler(host.platform().workers(), host.platform(), requests::isClosed));

@@ -3,6 +3,7 @@ package io.mpreg.engine.admin.backup;
 import io.mpreg.engine.access.AccessEntry;
 import io.mpreg.engine.access.AccessRules;
 import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.declaration.Declarations;
 import io.mpreg.engine.definitions.NodeDefinitions;
 import io.mpreg.engine.definitions.spi.DefinitionsFile;
 import io.mpreg.engine.definitions.spi.Section;
@@ -30,6 +31,10 @@ record SavedRights(
     static final SavedRights NONE = new SavedRights(List.of(), List.of(), Map.of());
     static final Form<SavedRights> FORM =
             Form.builder(SavedRights.class).omitPreset("applications").build();
+
+    SavedRights {
+        applications.forEach(Declarations::verify);
+    }
 
     /** Reads what a caller may see, and reports the rest. */
     static SavedRights read(Inquiry in, Consumer<String> leftOut) {

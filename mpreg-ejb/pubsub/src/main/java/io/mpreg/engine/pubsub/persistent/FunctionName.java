@@ -56,6 +56,19 @@ record FunctionName(
     }
 
     @Override
+    public String queue() {
+        return name.queue();
+    }
+
+    @Override
+    public List<String> patterns() {
+        return queues.find(name.queue()).stream()
+                .flatMap(one -> one.patterns().stream())
+                .filter(pattern -> !pattern.equals(NO_TOPIC))
+                .toList();
+    }
+
+    @Override
     public boolean exists() {
         return queues.find(name.queue()).isPresent();
     }

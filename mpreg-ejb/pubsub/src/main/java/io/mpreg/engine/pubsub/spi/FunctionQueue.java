@@ -48,6 +48,11 @@ public interface FunctionQueue {
         void onResult(UnifiedMessage result, NodeDelivery delivery);
     }
 
+    String queue();
+
+    /** Returns the patterns for which it collects; none if this node does not know the queue. */
+    List<String> patterns();
+
     /** Returns whether this node knows the queue. */
     boolean exists();
 

@@ -62,15 +62,22 @@ final class QueueAttachment {
     }
 
     private void keep(FunctionQueue queue) {
+        QueueShare share = triggers.share(queue, call.descriptor.spec(), call.provider.caller());
+        Optional<MpregException> conflict = share.conflict();
+        if (conflict.isPresent()) {
+            detach();
+            if (!patterns.isEmpty()) {
+                triggers.warnOfNoQueue(call.descriptor.name(), conflict.get());
+            }
+            return;
+        }
         if (queue.exists()) {
             attach(queue);
         }
         // A provider without topics only ends the former ones, and works off their calls.
         boolean binds = queue.exists() ? queue.isCurrent() : !patterns.isEmpty();
         if (binds && !closed && (!patterns.isEmpty() || areTopicsGone(queue))) {
-            queue.bind(
-                    patterns,
-                    queue.exists() ? queue.resultTopic() : call.descriptor.spec().publishTo());
+            share.bind(queue.exists() ? queue.resultTopic() : call.descriptor.spec().publishTo());
 
             attach(queue);
         }
@@ -98,6 +105,11 @@ final class QueueAttachment {
 
     void close() {
         closed = true;
+        detach();
+    }
+
+    private void detach() {
         Optional.ofNullable(consumer).ifPresent(FunctionConsumer::close);
+        consumer = null;
     }
 }

@@ -12,6 +12,7 @@ import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.concurrent.RateLimit;
+import io.mpreg.engine.declaration.DeclaredTopics;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
@@ -70,6 +71,8 @@ public final class TopicTriggers {
     private final LongAdder circles = new LongAdder();
     private volatile Optional<TriggersFor040> stored = Optional.empty();
 
+    private volatile Optional<DeclaredTopics> declared = Optional.empty();
+
     /** The inlets in use by function, so that its providers keep one order. Guarded by itself. */
     private final Map<String, QueueInlet> inlets = new HashMap<>();
 
@@ -119,6 +122,23 @@ public final class TopicTriggers {
         return kept;
     }
 
+    /** Keeps the topics of declared functions from other applications, from now on. */
+    public void follow(DeclaredTopics ofApplications) {
+        declared = Optional.of(ofApplications);
+    }
+
+    /** Returns the part that a provider has in the queue of its function. */
+    QueueShare share(FunctionQueue queue, FunctionSpec spec, Caller provider) {
+        return new QueueShare(declared, queue, spec, provider);
+    }
+
+    /** Refuses a provider whose topics would displace those of an application that is away. */
+    public void admit(FunctionSpec spec, Caller provider) {
+        if (!spec.topics().isEmpty() && topics.enabled()) {
+            queue(spec.name()).ifPresent(queue -> share(queue, spec, provider).admit());
+        }
+    }
+
     /** Stores a call for a publisher's node that knows no queue of the function. */
     CompletionStage<?> store(TriggerCall call, UnifiedMessage message) {
         FunctionQueue queue = queue(call.descriptor.name()).orElseThrow();
@@ -164,7 +184,7 @@ public final class TopicTriggers {
      * Gives a new provider's function its queue at once, unless that would wait for the cluster. It
      * blocks.
      */
-    public void bind(FunctionSpec spec) {
+    public void bind(FunctionSpec spec, Caller provider) {
         List<String> patterns = storedPatterns(spec);
         if (patterns.isEmpty() || !topics.enabled()) {
             return;
@@ -172,7 +192,7 @@ public final class TopicTriggers {
         try {
             queue(spec.name())
                     .filter(FunctionQueue::isCurrent)
-                    .ifPresent(queue -> queue.bind(patterns, spec.publishTo()));
+                    .ifPresent(queue -> share(queue, spec, provider).bind(spec.publishTo()));
         } catch (MpregException e) {
             warnOfNoQueue(spec.name(), e);
         }
@@ -189,10 +209,10 @@ public final class TopicTriggers {
     }
 
     /** Works like {@link #bind}, without blocking. */
-    public CompletableFuture<?> bindAsync(FunctionSpec spec) {
+    public CompletableFuture<?> bindAsync(FunctionSpec spec, Caller provider) {
         return spec.topics().isEmpty()
                 ? CompletableFuture.completedFuture(true)
-                : CompletableFuture.runAsync(() -> bind(spec), workers);
+                : CompletableFuture.runAsync(() -> bind(spec, provider), workers);
     }
 
     /**
