@@ -41,9 +41,6 @@ record FunctionName(
         FunctionQueue.Limits limits)
         implements FunctionQueue {
 
-    /** The header that marks a kept result. A publisher cannot set it. */
-    private static final String RESULT = "mpreg.result";
-
     private static final List<Priority> URGENT_FIRST = List.of(Priority.values());
 
     /** Returns a publication as the queue of a function gets it. */
