@@ -112,7 +112,7 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
     }
 
     private void noteGap(Fields reply) {
-        if (reply.flag(ConsumerForms.TRUNCATED)) {
+        if (ConsumerForms.CONSUME.reply().read(reply).truncated()) {
             truncated = true;
             LOG.log(
                     System.Logger.Level.WARNING,

@@ -21,8 +21,10 @@ public final class ConsumerForms {
      *
      * @param prefetch 0 if the request named none
      * @param start present for a stream
+     * @param truncated whether the group may lack messages
      */
-    public record Started(String consumer, int prefetch, Optional<StreamStart> start) {}
+    public record Started(
+            String consumer, int prefetch, Optional<StreamStart> start, boolean truncated) {}
 
     /** The refusal of a delivery. */
     public record Nack(String delivery, Refusal refusal, Optional<ExceptionText> exception) {}
@@ -52,9 +54,6 @@ public final class ConsumerForms {
     /** Another such flag, for {@link io.mpreg.api.edition.EditionOption#LONG_PAUSES}. */
     public static final String LONG_PAUSES = "longPauses";
 
-    /** The flag in a reply that has the value of {@code Consumer.truncated}. */
-    public static final String TRUNCATED = "truncated";
-
     /** The fields of a rejection. */
     public static final Form<Refusal> REFUSAL =
             Form.builder(Refusal.class)
@@ -73,7 +72,7 @@ public final class ConsumerForms {
                             .order("consumer queue group autoAck exclusive")
                             .build(),
                     Form.builder(Started.class)
-                            .omitPreset("prefetch")
+                            .omitPreset("prefetch", "truncated")
                             .inline("start", StreamForms.START.orAbsent())
                             .build());
 

@@ -29,11 +29,15 @@ public final class DeclarationForms {
     private DeclarationForms() {}
 
     private static DurableReceiver read(Fields in) {
-        if (Stream.of("queue", "durable", "function").filter(in::has).count() != 1) {
+        String group = in.text("group", "");
+        if (Stream.of("queue", "durable", "function")
+                        .filter(field -> in.optionalText(field).isPresent())
+                        .count()
+                != 1) {
             throw in.invalid("queue", "exactly one of queue, durable and function is required");
         }
         if (in.has("queue")) {
-            return DurableReceiver.group(in.text("queue"), in.text("group", ""));
+            return DurableReceiver.group(in.text("queue"), group);
         }
         if (in.has("group")) {
             throw in.invalid("group", "only a queue has groups");

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public record ExpiryNotice(String subject, String receiver, String remedy, long leftMs) {
 
-    /** Whoever sets a shorter time wants receivers to go, and no operator could act in it. */
+    /** A shorter lifetime is set on purpose, and leaves an operator no time to act. */
     private static final long LEAST_IDLE_MS = Duration.ofMinutes(30).toMillis();
 
     private static final int MAX_SUBJECTS = 20;

@@ -106,7 +106,7 @@ final class PollResource {
 
     private static RestResponse response(List<Map<String, Object>> messages, boolean truncated) {
         Row reply = new Row().with("messages", messages);
-        return LaterAnswer.ok(truncated ? reply.with(ConsumerForms.TRUNCATED, true) : reply);
+        return LaterAnswer.ok(truncated ? reply.with("truncated", true) : reply);
     }
 
     /*

@@ -15,7 +15,6 @@ import io.mpreg.engine.queue.spi.client.NodeTakes;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
-import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.form.Nothing;
@@ -107,14 +106,12 @@ public final class ConsumerOperations {
         }
         boolean provisional = session.client().isProvisionalQueue(spec.queue());
         answer.announcesReceiver();
-        Map<String, @Nullable Object> reply =
-                ConsumerForms.CONSUME
-                        .reply()
-                        .json(new ConsumerForms.Started(id, prefetch, consumer.start()));
-        if (consumer.truncated()) {
-            reply.put(ConsumerForms.TRUNCATED, true);
-        }
-        answer.ok(PendingReply.marked(provisional, WireValues.fields(reply)));
+        answer.ok(
+                PendingReply.fields(
+                        ConsumerForms.CONSUME,
+                        new ConsumerForms.Started(
+                                id, prefetch, consumer.start(), consumer.truncated()),
+                        provisional));
         feed.open();
         if (session.isClosed()) {
             close();
