@@ -183,8 +183,8 @@ public enum EditionOption {
     KEEP_TRANSACTION(false, false, false, false, true),
 
     /**
-     * When a workflow stops, a step in doubt with {@code @MpregTouches} is settled by its row, also
-     * if it has a compensation. If false, such a step is called until it returns or refuses. The
+     * A workflow that stops settles a step in doubt with {@code @MpregTouches} by its row, also if
+     * it has a compensation. If false, such a step is called until it returns or refuses. The
      * provider's value counts.
      */
     ROW_SETTLES(false, false, false, false, true),
