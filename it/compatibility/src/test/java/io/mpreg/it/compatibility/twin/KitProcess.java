@@ -14,6 +14,7 @@ import io.mpreg.it.compatibility.twin.scene.ScheduleScene;
 import io.mpreg.it.compatibility.twin.scene.StartupScene;
 import io.mpreg.it.compatibility.twin.scene.StreamScene;
 import io.mpreg.it.compatibility.twin.scene.TopicScene;
+import io.mpreg.it.compatibility.twin.scene.UnknownIdScene;
 import io.mpreg.it.compatibility.twin.scene.WorkflowScene;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -43,7 +44,8 @@ final class KitProcess {
                     new WorkflowScene(),
                     new CacheScene(),
                     new LockScene(),
-                    new CallScene());
+                    new CallScene(),
+                    new UnknownIdScene());
 
     private KitProcess() {}
 

@@ -88,6 +88,9 @@ final class TwinRuns {
     }
 
     private void compare(String program) {
+        if (!program.matches("\\d+/\\S+")) {
+            throw new IllegalArgumentException("write a program as 7/0.5, not as " + program);
+        }
         List<Trace> was = new ArrayList<>();
         List<Trace> now = new ArrayList<>();
         Verdict verdict = runBoth(program, was, now);

@@ -21,7 +21,7 @@ public record Trace(List<String> program, Map<String, String> observations)
     private static final Pattern TIME = Pattern.compile("(\\d+)~(\\d+)s");
 
     /** Writes a time in seconds, which equals those that differ by at most a tolerance. */
-    static String time(Duration time, long toleranceSeconds) {
+    public static String time(Duration time, long toleranceSeconds) {
         return time.plusMillis(500).toSeconds() + "~" + toleranceSeconds + "s";
     }
 

@@ -2,15 +2,19 @@ package io.mpreg.it.compatibility.twin.scene;
 
 import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.CacheEntry;
+import io.mpreg.api.cache.EntryMetadata;
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.it.compatibility.twin.program.Dice;
 import io.mpreg.it.compatibility.twin.program.Scene;
 import io.mpreg.it.compatibility.twin.program.Script;
+import io.mpreg.it.compatibility.twin.program.Trace;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** A region's operations and cached methods, also in transactions. */
@@ -91,14 +95,21 @@ public final class CacheScene implements Scene {
                     "get " + KEYS,
                     server ->
                             KEYS.stream()
-                                    .map(
-                                            one ->
-                                                    server.mpreg()
-                                                            .cache(REGION)
-                                                            .get(one)
-                                                            .map(found -> found.payload().text())
-                                                            .orElse("-"))
+                                    .map(one -> describe(server.mpreg().cache(REGION), one))
                                     .toList());
         }
+    }
+
+    private static String describe(CacheClient cache, String key) {
+        Optional<CacheEntry> entry = cache.entry(key);
+        if (entry.isEmpty()) {
+            return "-";
+        }
+        EntryMetadata metadata = entry.get().metadata();
+        return entry.get().value().payload().text()
+                + " "
+                + metadata.tags()
+                + " for "
+                + metadata.timeLeft().map(left -> Trace.time(left, 20)).orElse("ever");
     }
 }

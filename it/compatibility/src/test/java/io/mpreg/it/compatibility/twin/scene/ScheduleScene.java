@@ -68,14 +68,16 @@ public final class ScheduleScene implements Scene {
             script.command(2, "pause coded", mpreg -> mpreg.schedules().pause("coded"));
             script.command(5, "resume coded", mpreg -> mpreg.schedules().resume("coded"));
         }
-        script.step(
-                dice.between(4, Setup.LAST_ROUND),
-                "last and next run of coded",
-                server ->
-                        server.mpreg()
-                                .schedules()
-                                .find("coded")
-                                .map(info -> info.last() + " " + info.next()));
+        for (int round = 4; round <= Setup.LAST_ROUND; round++) {
+            script.step(
+                    round,
+                    "last and next run of coded",
+                    server ->
+                            server.mpreg()
+                                    .schedules()
+                                    .find("coded")
+                                    .map(info -> info.last() + " " + info.next()));
+        }
         script.step(
                 Setup.LAST_ROUND,
                 "remove coded",

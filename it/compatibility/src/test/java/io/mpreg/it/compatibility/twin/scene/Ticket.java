@@ -7,4 +7,5 @@ public class Ticket {
     private static final AtomicInteger DRAWN = new AtomicInteger();
 
     public int number = DRAWN.incrementAndGet();
+    public String holder = "anyone";
 }

@@ -87,11 +87,6 @@ public final class WorkflowScene implements Scene {
             Story story = dice.oneOf(Story.values());
             tell(script, story, "w" + number + "-" + story);
         }
-        int round = dice.between(1, Setup.LAST_ROUND);
-        script.step(
-                round, "status of an unknown id", server -> server.mpreg().rpc().status("unknown"));
-        script.step(
-                round, "cancel an unknown id", server -> server.mpreg().rpc().cancel("unknown"));
         script.step(
                 dice.between(2, Script.END),
                 "list the ids of the workflows",
