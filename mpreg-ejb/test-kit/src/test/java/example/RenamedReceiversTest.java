@@ -243,7 +243,7 @@ class RenamedReceiversTest {
 
     @Test
     void theRegularConsumerOfAnOrphanMissesNothingThroughACrash() {
-        start(1, "0.5", "");
+        start(1, "0.6", "");
         cluster.node("a").restartWith(Renamed.class);
         cluster.client().queues().openPull(ConsumerSpec.of("orders").group("old"), Integer.class);
         cluster.advance(SOON.multipliedBy(2));

@@ -114,7 +114,11 @@ class ReceiverLifeTest {
     }
 
     private void orphanBoth() {
-        start("0.5", "");
+        orphanBoth("0.5");
+    }
+
+    private void orphanBoth(String edition) {
+        start(edition, "");
         declare("name n", "group q g");
         declare();
         assertThat(alerts("orphan")).containsExactly(NAME, "q");
@@ -164,7 +168,7 @@ class ReceiverLifeTest {
     @ParameterizedTest
     @CsvSource({"2, false", "90, true"})
     void onlyARegularConsumerOfAnOrphanIsWaitedFor(int seconds, boolean refuses) {
-        start("0.5", "");
+        start("0.6", "");
         declare("group q g");
         Registration last = consume("g");
         declare();
@@ -180,9 +184,23 @@ class ReceiverLifeTest {
         send(5);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, 1", "60, 0"})
+    void onlyAConsumerThatStaysTakesOverAGroupThatWasGivenUp(int seconds, int orphans) {
+        start("0.5", "");
+        declare("group q g");
+        Registration last = consume("g");
+
+        declare();
+        node.advance(Duration.ofSeconds(seconds));
+        last.close();
+
+        assertThat(alerts("orphan")).hasSize(orphans);
+    }
+
     @Test
     void codeThatReplacesAnAnnotatedConsumerKeepsItsBackPressureWhileItIsAttached() {
-        orphanBoth();
+        orphanBoth("0.6");
         try (var slow = queues.openPull(ConsumerSpec.of("q").group("g"), Integer.class)) {
             assertThatThrownBy(() -> send(5)).hasMessageContaining("capacity");
             assertThat(slow.truncated()).isFalse();

@@ -2,6 +2,7 @@ package io.mpreg.client.schedule;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.schedule.ScheduleInfo;
 import io.mpreg.api.schedule.ScheduleSpec;
@@ -42,7 +43,11 @@ public record RemoteSchedules(Connection connection, ValueCodec codec)
     public Runnable declareReceivers(String application, List<String> receivers) {
         ReceiverDeclaration declaration =
                 new ReceiverDeclaration(
-                        new ScheduleForms.Running(application, receivers), connection);
+                        new ScheduleForms.Running(
+                                application,
+                                receivers,
+                                codec.edition().has(EditionOption.ORPHANS_STAY)),
+                        connection);
         // It stays after a refusal, because the next link may lead to an upgraded node.
         connection.registrations().add(declaration);
         call(ScheduleForms.RECEIVERS, declaration.receivers());

@@ -204,6 +204,12 @@ public enum EditionOption {
     LONG_PAUSES(false, false, false, false, true),
 
     /**
+     * A receiver that the application has declared stays an orphan until it is declared again. If
+     * false, a consumer that reads it for about a minute adopts it as an undeclared one.
+     */
+    ORPHANS_STAY(false, false, false, false, true),
+
+    /**
      * A value in the topic of a {@code Sender} keeps its vowel, tone and accent marks, so that a
      * pattern with the same word matches. If false, they are escaped as in a cache key, with a
      * warning.

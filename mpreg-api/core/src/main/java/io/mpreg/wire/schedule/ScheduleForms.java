@@ -26,7 +26,7 @@ public final class ScheduleForms {
             String application, List<ScheduleSpec> schedules, List<String> definitions) {}
 
     /** The request that states the durable receivers of a running instance of an application. */
-    public record Running(String application, List<String> receivers) {}
+    public record Running(String application, List<String> receivers, boolean orphansStay) {}
 
     /**
      * A part of the list of schedules.
@@ -63,7 +63,10 @@ public final class ScheduleForms {
                             .build(),
                     TEXT.list().in("undeclared"));
     public static final Operation<Running, Nothing> RECEIVERS =
-            Operation.of("receivers.declare", Form.of(Running.class), Nothing.FORM);
+            Operation.of(
+                    "receivers.declare",
+                    Form.builder(Running.class).omitPreset("orphansStay").build(),
+                    Nothing.FORM);
 
     public static final Operation<String, Boolean> REMOVE =
             Operation.of("schedule.remove", TEXT.in("schedule"), FLAG.in("removed"));

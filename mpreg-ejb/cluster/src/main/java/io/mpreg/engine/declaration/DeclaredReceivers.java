@@ -63,23 +63,29 @@ public final class DeclaredReceivers {
         }
     }
 
-    private record Sites(List<Site> sites) {
-        static final Sites NONE = new Sites(List.of());
+    /**
+     * The claims on a receiver.
+     *
+     * @param orphanStays whether a claim has asked that no reader adopts the receiver
+     */
+    private record Sites(List<Site> sites, boolean orphanStays) {
+        static final Sites NONE = new Sites(List.of(), false);
 
-        Sites with(Site site) {
+        Sites with(Site site, boolean stays) {
             return new Sites(
                     Stream.concat(sites.stream(), Stream.of(site))
                             .distinct()
                             .limit(MAX_CLAIMS)
-                            .toList());
+                            .toList(),
+                    orphanStays || stays);
         }
 
         Sites without(Site site) {
-            return new Sites(sites.stream().filter(one -> !one.equals(site)).toList());
+            return new Sites(sites.stream().filter(one -> !one.equals(site)).toList(), orphanStays);
         }
     }
 
-    private record Instance(String application, List<String> receivers) {
+    private record Instance(String application, List<String> receivers, boolean orphansStay) {
         int characters() {
             return application.length() + receivers.stream().mapToInt(String::length).sum();
         }
@@ -111,7 +117,11 @@ public final class DeclaredReceivers {
     DeclaredReceivers(Registry registry, Optional<Cluster> cluster, String node) {
         this.cluster = cluster;
         this.node = node;
-        this.stored = new ReceiverTable<>(registry, KIND, Form.of(Sites.class));
+        this.stored =
+                new ReceiverTable<>(
+                        registry,
+                        KIND,
+                        Form.builder(Sites.class).omitPreset("orphanStays").build());
     }
 
     /** Sets the listener for each change that calls for a {@link #review}. It must not block. */
@@ -122,7 +132,8 @@ public final class DeclaredReceivers {
     }
 
     /** Replaces the receivers of the instance behind a client. It waits for no other node. */
-    public void declare(ClientContext client, String application, List<String> entries) {
+    public void declare(
+            ClientContext client, String application, List<String> entries, boolean orphansStay) {
         Instance instance =
                 new Instance(
                         ReceiverKeys.ofApplication(client.caller(), application),
@@ -131,7 +142,8 @@ public final class DeclaredReceivers {
                                         entry ->
                                                 ReceiverKeys.ofEntry(client.permissions(), entry)
                                                         .stream())
-                                .toList());
+                                .toList(),
+                        orphansStay);
         add(client, instance);
         store(instance);
     }
@@ -211,7 +223,11 @@ public final class DeclaredReceivers {
     private void store(Instance instance) {
         Site site = new Site(instance.application, node);
         for (String receiver : instance.receivers) {
-            stored.change(receiver, present -> Optional.of(present.orElse(Sites.NONE).with(site)));
+            stored.change(
+                    receiver,
+                    present ->
+                            Optional.of(
+                                    present.orElse(Sites.NONE).with(site, instance.orphansStay)));
         }
     }
 
@@ -244,7 +260,12 @@ public final class DeclaredReceivers {
     }
 
     public boolean isGivenUp(String receiver) {
-        return stored.find(receiver).filter(Sites.NONE::equals).isPresent();
+        return stored.find(receiver).filter(by -> by.sites.isEmpty()).isPresent();
+    }
+
+    /** Treats a receiver that was given up as one that was never declared, if its claims allow. */
+    public void adopt(String receiver) {
+        stored.change(receiver, present -> present.filter(by -> !by.equals(Sites.NONE)));
     }
 
     /** Adds the claim of an owner, as {@link Caller#owner} names it. It blocks if that is new. */
@@ -257,7 +278,7 @@ public final class DeclaredReceivers {
         stored.update(
                 receiver,
                 present -> {
-                    Sites next = present.orElse(Sites.NONE).with(site);
+                    Sites next = present.orElse(Sites.NONE).with(site, true);
                     if (!next.sites.contains(site)) {
                         throw MpregLimitException.of(
                                 "the receiver has "

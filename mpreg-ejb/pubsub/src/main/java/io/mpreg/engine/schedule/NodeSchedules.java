@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.schedule.ScheduleInfo;
 import io.mpreg.api.schedule.ScheduleSpec;
@@ -203,7 +204,14 @@ public final class NodeSchedules implements ScheduleClient, ApplicationDeclarer 
 
     @Override
     public Runnable declareReceivers(String application, List<String> receivers) {
-        node.declarations.receivers().declare(context, application, receivers);
+        return declareReceivers(
+                application, receivers, context.codec().edition().has(EditionOption.ORPHANS_STAY));
+    }
+
+    /** Declares the receivers of a client whose edition this node does not know. */
+    public Runnable declareReceivers(
+            String application, List<String> receivers, boolean orphansStay) {
+        node.declarations.receivers().declare(context, application, receivers, orphansStay);
         return () -> node.declarations.receivers().withdraw(context);
     }
 

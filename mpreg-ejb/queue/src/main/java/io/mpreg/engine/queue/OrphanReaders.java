@@ -13,7 +13,7 @@ import java.util.Map;
 final class OrphanReaders {
 
     /** Longer than a poll, and than the default time in which its messages are acknowledged. */
-    private static final long REGULAR_MS = Duration.ofMinutes(1).toMillis();
+    private static final long REGULAR_MS = Duration.ofSeconds(45).toMillis();
 
     private record Reading(long totalMs, long lastAt) {}
 

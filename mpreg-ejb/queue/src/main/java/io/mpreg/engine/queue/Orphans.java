@@ -41,8 +41,8 @@ import java.util.stream.Stream;
  * is a name that yields             after such a day
  * </pre>
  *
- * <p>A receiver that was given up keeps its alert until it is declared or deleted, whoever reads
- * it.
+ * <p>A receiver that was given up keeps its alert until it is declared or deleted. Only one of an
+ * edition before 0.6 is also adopted by a regular consumer.
  *
  * <p><b>Threads.</b> Thread-safe. One round runs at a time, on a worker: every few seconds, and
  * after each change of a declaration.
@@ -236,6 +236,9 @@ public final class Orphans implements NameStanding {
         boolean givenUp = declared.isGivenUp(receiver);
         boolean read = group.idleMillis().isEmpty() || group.visited();
         boolean attended = givenUp && (state.attended() || (read && readers.isRegular(key, now)));
+        if (attended) {
+            declared.adopt(receiver);
+        }
         if (group.idleMillis().isEmpty() || (state.orphan() && read && !givenUp)) {
             return state.with(false, attended);
         }

@@ -56,7 +56,8 @@ public final class ScheduleOperations {
         Runnable withdraw =
                 session.client()
                         .schedules()
-                        .declareReceivers(request.application(), request.receivers());
+                        .declareReceivers(
+                                request.application(), request.receivers(), request.orphansStay());
         if (session.isClosed()) {
             withdraw.run();
         }
