@@ -96,6 +96,20 @@ class RemoteOrphansTest {
         assertThat(hasOrphanAfter(Duration.ofSeconds(6))).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.5, false", "0.6, true"})
+    void aRegularConsumerAdoptsOnlyTheOrphanOfAnOlderEdition(String edition, boolean stays) {
+        RemoteMpregClient client = connect(edition).client();
+        ApplicationDeclarer shop = (ApplicationDeclarer) client.schedules();
+        client.queues().create(QueueSpec.named("q"));
+        shop.declareReceivers("shop", List.of("group q g"));
+        client.queues().consume(ConsumerSpec.of("q").group("g"), String.class, one -> {});
+
+        shop.declareReceivers("shop", List.of());
+
+        assertThat(hasOrphanAfter(Duration.ofMinutes(2))).isEqualTo(stays);
+    }
+
     @Tag("slow")
     @ParameterizedTest
     @CsvSource({"0.3, true", "0.4, false"})

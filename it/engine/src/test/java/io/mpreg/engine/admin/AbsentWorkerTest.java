@@ -2,6 +2,10 @@ package io.mpreg.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.edition.Edition;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.spi.ApplicationDeclarer;
@@ -27,7 +31,9 @@ class AbsentWorkerTest extends WorkerSteps {
         nodes.client(at)
                 .queues()
                 .consume(ConsumerSpec.of("q").group("shop").autoAck(true), Long.class, one -> {});
-        shop = (ApplicationDeclarer) nodes.client(at).schedules();
+        ValueCodec codec =
+                Codecs.inEdition(new ApplicationCodec.Unbound(Codecs.plain()), Edition.of("0.6"));
+        shop = (ApplicationDeclarer) nodes.node(at).client("test", codec).schedules();
     }
 
     private void passHours(int hours) {

@@ -7,6 +7,8 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.queue.RedriveSpec;
+import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
@@ -327,6 +329,52 @@ enum GuardedWay {
             bob.rpc().decide("refund", Decision.done("quote", 9999));
         }
     },
+    REDRIVE {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            storeDeadLetter(hr, "payroll.failed");
+        }
+
+        @Override
+        void act(MpregClient bob, MpregClient hr, Runnable effect) {
+            consume(hr, "payroll.failed", effect);
+            bob.queues().redrive("payroll.failed", RedriveSpec.all());
+        }
+    },
+    REDRIVE_TO_A_GUARDED_QUEUE {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            storeDeadLetter(hr, "tray.in");
+        }
+
+        @Override
+        void observe(MpregClient hr, Runnable effect) {
+            hr.queues().create(QueueSpec.named("payroll.moved"));
+            consume(hr, "payroll.moved", effect);
+        }
+
+        @Override
+        void act(MpregClient bob, MpregClient hr, Runnable effect) {
+            bob.queues().redrive("tray.in", RedriveSpec.all().to("payroll.moved"));
+        }
+    },
+    REDRIVE_FROM_A_GUARDED_QUEUE {
+        @Override
+        void store(MpregClient bob, MpregClient hr) {
+            storeDeadLetter(hr, "payroll.refused");
+        }
+
+        @Override
+        void observe(MpregClient hr, Runnable effect) {
+            hr.queues().create(QueueSpec.named("tray.out"));
+            consume(hr, "tray.out", effect);
+        }
+
+        @Override
+        void act(MpregClient bob, MpregClient hr, Runnable effect) {
+            bob.queues().redrive("payroll.refused", RedriveSpec.all().to("tray.out"));
+        }
+    },
     DECLARED_FUNCTION {
         @Override
         void store(MpregClient bob, MpregClient hr) {
@@ -373,6 +421,15 @@ enum GuardedWay {
     static void consume(MpregClient user, String queue, Runnable effect) {
         user.queues()
                 .consume(ConsumerSpec.of(queue).autoAck(true), Payload.class, one -> effect.run());
+    }
+
+    static void storeDeadLetter(MpregClient user, String queue) {
+        user.queues().create(QueueSpec.named(queue));
+        user.queues().send(queue, 1);
+        try (var pull = user.queues().openPull(ConsumerSpec.of(queue), Payload.class)) {
+            var unused =
+                    pull.take(Duration.ofSeconds(5)).orElseThrow().nack(Refusal.deadLetter("no"));
+        }
     }
 
     static void provide(MpregClient user, FunctionSpec function, Runnable effect) {

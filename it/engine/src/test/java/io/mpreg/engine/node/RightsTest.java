@@ -61,6 +61,8 @@ class RightsTest {
                             "allow transport on transaction.get to user:bob",
                             "mpreg.security.rule.approve",
                             "allow signal on payroll.approved to user:bob",
+                            "mpreg.security.rule.repair",
+                            "allow administer on tray.#, payroll.failed, payroll.refused to user:bob",
                             "mpreg.security.rule.desk",
                             "allow cancel on desk.# to user:bob")
                     .form("a", "b", "c");
