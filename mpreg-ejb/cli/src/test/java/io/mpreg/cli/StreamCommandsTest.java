@@ -116,6 +116,15 @@ class StreamCommandsTest extends ScriptedNode {
     }
 
     @Test
+    void aGroupOfAnOrdinaryQueueIsDeletedToo() {
+        replies.addAll(List.of("{'queue':'q'}", "{'deleted':true}"));
+        input = "old";
+        Result result = run("queue", "rm-group", "q", "--group=old");
+        assertThat(result.err()).contains("with the messages that wait for it");
+        assertThat(result.out()).isEqualTo("Deleted group old of q.");
+    }
+
+    @Test
     void aSeekAsksFirstAndSaysWhereTheGroupGoesOn() {
         replies.addAll(List.of(STREAM, STREAM, "{'offset':10,'adjusted':true}"));
         input = "n";

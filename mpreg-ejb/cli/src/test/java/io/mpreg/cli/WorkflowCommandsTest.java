@@ -196,6 +196,18 @@ class WorkflowCommandsTest extends ScriptedNode {
                 .startsWith("POST /mpreg/api/v1/workflows {" + commands + ",\"requestId\":\"r\"}");
     }
 
+    @Test
+    void aUserWhoMayNotSeeAWorkflowIsToldBothMeaningsOfASkip() {
+        replies.addAll(List.of("{'code':'MPREG-1403','detail':'denied'}", "{'skipped':true}"));
+        input = "a";
+
+        Result result = run("workflow", "skip", "17", "a");
+
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(result.err()).contains("goes on without a", "gives up undoing a");
+        assertThat(requests).last().asString().contains("/skip {\"command\":\"a\"}");
+    }
+
     @ParameterizedTest
     @CsvSource({"WAITING, counts as succeeded, false", "COMPENSATING, gives up undoing a, true"})
     void aSkipSaysWhatItMeansAndHoldsTheNodeToThat(

@@ -160,7 +160,7 @@ public final class StreamCommands extends BaseCommand {
         @Override
         public void run() {
             Row body = group.body().with("from", requireNonNull(StreamForms.POSITION.json(to)));
-            Optional<Row> known = find(group);
+            Optional<Row> known = find(stream(group.queue), group);
             confirmation.require(
                     terminal,
                     known.map(this::move)
@@ -196,18 +196,25 @@ public final class StreamCommands extends BaseCommand {
         @Override
         public void run() {
             Row body = group.body();
-            Row known = find(group).orElseThrow(this::missing);
             confirmation.requireName(
                     terminal,
-                    "This deletes "
-                            + group.title()
-                            + " with its dead letters. It has "
-                            + Formats.count((long) known.number("lag"), "message")
-                            + " to go.",
+                    "This deletes " + group.title() + loss(),
                     group.name == null ? group.queue : group.name);
             terminal.result(
                     rest().send("POST", path("queues", group.queue, "groups", "delete"), body),
                     "Deleted " + group.title() + ".");
+        }
+
+        /* Only a stream lists its groups. The node judges those of another queue. */
+        private String loss() {
+            Row queue = rest().get(path("queues", group.queue));
+            if (!isStream(queue) && !group.body().text("group").isEmpty()) {
+                return " with the messages that wait for it.";
+            }
+            Row known = find(requireStream(group.queue, queue), group).orElseThrow(this::missing);
+            return " with its dead letters. It has "
+                    + Formats.count((long) known.number("lag"), "message")
+                    + " to go.";
         }
 
         private CommandFailure missing() {
@@ -218,7 +225,10 @@ public final class StreamCommands extends BaseCommand {
     }
 
     private Row stream(String name) {
-        Row queue = rest().get(path("queues", name));
+        return requireStream(name, rest().get(path("queues", name)));
+    }
+
+    private static Row requireStream(String name, Row queue) {
         if (!isStream(queue)) {
             throw CommandFailure.of(
                     ErrorCode.BAD_REQUEST.id(),
@@ -227,8 +237,8 @@ public final class StreamCommands extends BaseCommand {
         return queue;
     }
 
-    private Optional<Row> find(Group wanted) {
-        return stream(wanted.queue).rows("groups").stream()
+    private static Optional<Row> find(Row stream, Group wanted) {
+        return stream.rows("groups").stream()
                 .filter(row -> row.text("group").equals(wanted.body().text("group")))
                 .findFirst();
     }

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -288,23 +289,38 @@ public final class WorkflowCommands extends BaseCommand {
             @Parameters(index = "0", paramLabel = "ID") String id,
             @Parameters(index = "1", paramLabel = "STEP") String step,
             @Mixin LossConfirmation confirmation) {
-        boolean compensating =
-                rest().get(path("workflows", id))
-                        .text("state")
-                        .equals(WorkflowState.COMPENSATING.name());
+        Optional<Boolean> compensating = isCompensating(id);
+        String givesUp =
+                "gives up undoing "
+                        + step
+                        + ": whatever it has done stays, and the workflow ends as failed.";
+        String goesOn =
+                "goes on without "
+                        + step
+                        + ": it counts as succeeded with the value null, and is never undone.";
         confirmation.requireName(
                 terminal,
-                compensating
-                        ? "This gives up undoing "
-                                + step
-                                + ": whatever it has done stays, and the workflow ends as failed."
-                        : "This goes on without "
-                                + step
-                                + ": it counts as succeeded with the value null, and is never undone.",
+                "This "
+                        + compensating
+                                .map(undoing -> undoing ? givesUp : goesOn)
+                                .orElse(goesOn + " If the workflow compensates, it " + givesUp),
                 step);
+        Row skip = Row.of("command", step, "compensating", compensating.orElse(null));
         terminal.result(
-                post(id, "skip", Row.of("command", step, "compensating", compensating)),
-                "Skipped " + call(step, compensating) + ".");
+                post(id, "skip", skip), "Skipped " + call(step, compensating.orElse(false)) + ".");
+    }
+
+    /** Returns empty for a user who may not see the workflow, but perhaps steer it. */
+    private Optional<Boolean> isCompensating(String id) {
+        try {
+            String state = rest().get(path("workflows", id)).text("state");
+            return Optional.of(state.equals(WorkflowState.COMPENSATING.name()));
+        } catch (CommandFailure e) {
+            if (e.isDenial()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     @Command(description = "Starts no further step, and runs the compensations that are due.")

@@ -88,6 +88,11 @@ public final class CommandFailure extends RuntimeException {
         return exitCode == REFUSED && code.equals(ErrorCode.UNAVAILABLE.id());
     }
 
+    /** Returns whether the user lacks a right. */
+    public boolean isDenial() {
+        return code.equals(ErrorCode.FORBIDDEN.id());
+    }
+
     /** Adds the details of a node's error, and returns this failure. */
     public CommandFailure with(Row errorDetails) {
         details = errorDetails;

@@ -137,6 +137,20 @@ public class ToolsIT {
     }
 
     @Test
+    void aGroupOfAnOrdinaryQueueIsDeleted() {
+        mpreg(0, "queue create cli-groups");
+        mpreg(0, "receiver declare cli-groups --group old");
+        mpreg(0, "receiver declare cli-groups --group new");
+        mpreg(0, "queue send cli-groups kept");
+
+        assertThat(mpreg(0, "queue rm-group cli-groups --group old -y")).contains("Deleted");
+
+        assertThat(mpreg(1, "queue rm-group cli-groups --group old -y")).contains("no such group");
+        assertThat(mpreg(0, "queue consume cli-groups --group new -n 1 --for 1m")).contains("kept");
+        mpreg(0, "queue rm cli-groups -y");
+    }
+
+    @Test
     void aStreamIsReadAndItsGroupMoved() {
         mpreg(0, "queue create cli-log retainMs=7d retainBytes=1GiB");
         mpreg(0, "queue send cli-log zero");

@@ -641,6 +641,13 @@ public final class LiveQueue implements StreamHost, RecordHost {
             save();
             return true;
         }
+        if (stream().isEmpty() && !group.isEmpty()) {
+            throw MpregRequestException.field(
+                    "queue",
+                    "queue '"
+                            + name
+                            + "' has no such group to delete: it must be one of several, have a backlog or be declared or an orphan, and have no consumer, poll or unacknowledged message");
+        }
         return stream("queue.deleteGroup").deleteGroup(group);
     }
 
