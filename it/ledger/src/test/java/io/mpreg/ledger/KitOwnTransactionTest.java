@@ -305,7 +305,8 @@ class KitOwnTransactionTest extends PostgresFixture {
                         work -> work.beans.never()),
                 row(
                         "a bean's UserTransaction",
-                        "forbids UserTransaction.begin; declare the method with " + IGNORE,
+                        "forbids UserTransaction.begin; replace begin and commit by @Transactional, or use "
+                                + IGNORE,
                         "NotSupportedException",
                         work -> work.beans.begin()),
                 row("commit", control, jdbc, work -> use(pool, Connection::commit)),
@@ -542,7 +543,10 @@ class KitOwnTransactionTest extends PostgresFixture {
 
         for (String kind : KINDS) {
             assertExplained(
-                    kind, "forbids UserTransaction.begin; declare the method with " + IGNORE, log);
+                    kind,
+                    "forbids UserTransaction.begin; replace begin and commit by @Transactional, or use "
+                            + IGNORE,
+                    log);
         }
         assertThat(deadLetters()).isEmpty();
         assertThat(cluster.client().monitor().alerts().items())

@@ -63,7 +63,7 @@ final class ExpiredGroups {
         if (expired) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "group ''{0}'' of queue ''{1}'' has returned after it was deleted as unused, and lacks the messages since then; declare it to keep it",
+                    "group ''{0}'' of queue ''{1}'' has returned after it was deleted as unused, and lacks the messages since then; declare it to keep it, and leave mpreg.queue.group-time unset",
                     LogText.of(group),
                     LogText.of(queue));
         }

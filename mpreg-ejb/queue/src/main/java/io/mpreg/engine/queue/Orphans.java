@@ -272,7 +272,7 @@ public final class Orphans implements NameStanding {
                 + missed
                 + ". Deploy the receiver again, keep it for other code with "
                 + command("receiver declare", queue, groups.getFirst())
-                + ", or discard its messages with "
+                + " (it then refuses senders while it is full), or discard its messages with "
                 + (all
                         ? command("queue rm", queue, "")
                         : command("queue rm-group", queue, groups.getFirst()));

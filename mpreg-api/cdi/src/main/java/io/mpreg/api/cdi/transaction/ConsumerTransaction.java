@@ -515,7 +515,7 @@ public final class ConsumerTransaction {
         Receiver shown = receiver;
         if (shown != null) {
             shown.lostTransaction(
-                    "a bean that it calls has begun a UserTransaction, so a redelivery can repeat its work until the application restarts. Let that bean use @Transactional, and set "
+                    "a bean that it calls has begun a UserTransaction, so a redelivery can repeat its work until the application restarts. Replace its begin and commit by @Transactional, and set "
                             + EditionOption.KEEP_TRANSACTION.key()
                             + "=true; or declare the method with @MpregTransactions(IGNORE)");
         }

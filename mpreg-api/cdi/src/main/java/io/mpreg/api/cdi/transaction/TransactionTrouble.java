@@ -36,8 +36,8 @@ enum TransactionTrouble {
             "forbids calling a NEVER bean; call that from a NOT_SUPPORTED bean, or use @MpregTransactions(IGNORE)",
             ""),
     NESTED(
-            "forbids UserTransaction.begin; declare the method with @MpregTransactions(IGNORE)",
-            "A bean with @Transactional joins that transaction instead, and one that is called from a NOT_SUPPORTED bean can begin its own"),
+            "forbids UserTransaction.begin; replace begin and commit by @Transactional, or use @MpregTransactions(IGNORE)",
+            "A bean with @Transactional joins that transaction, and one that is called from a NOT_SUPPORTED bean can begin its own"),
     CONNECTION_CONTROL(
             "forbids a commit or rollback by JDBC; remove that call, or use @MpregTransactions(IGNORE)",
             "The same holds for setAutoCommit, and for a resource-local EntityManager on a JTA data source"),
@@ -213,7 +213,7 @@ enum TransactionTrouble {
                 ". ",
                 Stream.of(
                                 first,
-                                addsCause ? "The failure: " + cause : "",
+                                addsCause ? "The failure: " + cause.replaceFirst("\\.$", "") : "",
                                 background,
                                 event.contains("IGNORE") ? PRICE_OF_IGNORE : "")
                         .filter(part -> !part.isEmpty())
