@@ -104,9 +104,11 @@ class RemoteOrphansTest {
         client.queues().create(QueueSpec.named("q"));
         shop.declareReceivers("shop", List.of("group q g"));
         client.queues().consume(ConsumerSpec.of("q").group("g"), String.class, one -> {});
+        assertThat(hasOrphanAfter(Duration.ofSeconds(6))).isFalse();
 
         shop.declareReceivers("shop", List.of());
 
+        assertThat(hasOrphanAfter(Duration.ofSeconds(6))).isTrue();
         assertThat(hasOrphanAfter(Duration.ofMinutes(2))).isEqualTo(stays);
     }
 

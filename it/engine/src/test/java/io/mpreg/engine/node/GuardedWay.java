@@ -9,6 +9,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
@@ -426,10 +427,11 @@ enum GuardedWay {
     static void storeDeadLetter(MpregClient user, String queue) {
         user.queues().create(QueueSpec.named(queue));
         user.queues().send(queue, 1);
-        try (var pull = user.queues().openPull(ConsumerSpec.of(queue), Payload.class)) {
-            var unused =
-                    pull.take(Duration.ofSeconds(5)).orElseThrow().nack(Refusal.deadLetter("no"));
-        }
+        PullConsumer<Payload> pull = user.queues().openPull(ConsumerSpec.of(queue), Payload.class);
+        var unused =
+                pull.takeAsync(1, Duration.ofSeconds(5))
+                        .thenCompose(taken -> taken.getFirst().nack(Refusal.deadLetter("no")))
+                        .thenRun(pull::close);
     }
 
     static void provide(MpregClient user, FunctionSpec function, Runnable effect) {

@@ -61,8 +61,6 @@ class RightsTest {
                             "allow transport on transaction.get to user:bob",
                             "mpreg.security.rule.approve",
                             "allow signal on payroll.approved to user:bob",
-                            "mpreg.security.rule.repair",
-                            "allow administer on tray.#, payroll.failed, payroll.refused to user:bob",
                             "mpreg.security.rule.desk",
                             "allow cancel on desk.# to user:bob")
                     .form("a", "b", "c");
@@ -213,6 +211,10 @@ class RightsTest {
 
     private void openDesk() {
         access().put(admin(), "call", "allow call on # to user:bob");
+        access().put(
+                        admin(),
+                        "repair",
+                        "allow administer on tray.#, payroll.failed, payroll.refused to user:bob");
         access().put(admin(), "provide", "allow administer on desk.tax to user:bob");
     }
 
