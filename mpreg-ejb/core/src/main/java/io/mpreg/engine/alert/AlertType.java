@@ -247,7 +247,7 @@ public enum AlertType {
             Unit.SECONDS,
             1,
             600,
-            "Step '{subject}' may have had its effect, but its workflow ended {value} ago without undoing it"),
+            "Step '{subject}' may have had its effect, but its workflow ended {value} ago without undoing it; check that, and undo it by hand. This alert ends by itself after an hour"),
     /**
      * The open workflows with a step that the deployed functions do not fit, for at most 20 steps.
      */

@@ -107,7 +107,14 @@ final class NodeAlerts implements AutoCloseable {
                 AlertType.REPLICA_MISSING, () -> describe(systems.replicas().incomplete()));
         alerts.watchDuration(AlertType.SCHEDULE_FAILING, systems.schedules()::failing);
         alerts.watchDuration(AlertType.WORKFLOW_STUCK, systems.rpc()::stuckRequests);
-        alerts.watchDuration(AlertType.STEP_UNKNOWN, systems.rpc()::unknownSteps);
+        alerts.watch(
+                readings ->
+                        systems.rpc()
+                                .unknownSteps()
+                                .forEach(
+                                        (step, seconds) ->
+                                                readings.add(
+                                                        AlertType.STEP_UNKNOWN, step, seconds)));
         alerts.watchDuration(AlertType.WORKFLOWS_AWAY, systems.rpc()::stoppedWithWork);
         alerts.watch(systems.rpc()::measureFit);
         alerts.watch(systems.forgottenCommits()::measure);

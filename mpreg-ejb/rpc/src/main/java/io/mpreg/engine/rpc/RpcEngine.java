@@ -56,6 +56,7 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.UlidSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -309,10 +310,12 @@ public final class RpcEngine implements AutoCloseable {
         return workflows.stuck();
     }
 
-    /** Returns the steps that have lately stayed unknown when their sagas ended. */
-    public List<String> unknownSteps() {
-        return durable.map(kept -> kept.services().workflows().unknown().recent())
-                .orElse(List.of());
+    /**
+     * Returns the steps that have lately stayed unknown when their sagas ended, with the seconds
+     * since.
+     */
+    public Map<String, Double> unknownSteps() {
+        return durable.map(kept -> kept.services().workflows().unknown().recent()).orElse(Map.of());
     }
 
     /**

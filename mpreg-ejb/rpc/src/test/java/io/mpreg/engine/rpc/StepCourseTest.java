@@ -193,8 +193,9 @@ class StepCourseTest {
         assertThat(result.outcomes().get("pay").error().orElseThrow().refusal()).isTrue();
         assertThat(now(rpc().reportAsync("r")).orElseThrow().status().reason())
                 .contains("an earlier try was in doubt");
+        pass(120);
         crash();
-        assertThat(fixture.engine.unknownSteps()).containsExactly("r:pay");
+        assertThat(fixture.engine.unknownSteps().get("r:pay")).isGreaterThanOrEqualTo(120);
     }
 
     @Test
@@ -255,9 +256,9 @@ class StepCourseTest {
         pass(200);
         assertThat(ResultForm.withState(ended(WorkflowState.COMPENSATED)))
                 .containsEntry("stepsUnknown", List.of("pay"));
-        assertThat(fixture.engine.unknownSteps()).containsExactly("r:pay");
+        assertThat(fixture.engine.unknownSteps()).containsOnlyKeys("r:pay");
         crash();
-        assertThat(fixture.engine.unknownSteps()).containsExactly("r:pay");
+        assertThat(fixture.engine.unknownSteps()).containsOnlyKeys("r:pay");
         passHours(1);
         assertThat(fixture.engine.unknownSteps()).isEmpty();
     }

@@ -8,9 +8,9 @@ import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The steps that may have had their effect although their workflows have ended without undoing
@@ -63,9 +63,11 @@ public final class UnknownSteps {
         return clock.millis() - time >= ALERT_MS;
     }
 
-    /** Returns the idempotency keys of the steps that have an alert. */
-    public synchronized List<String> recent() {
+    /** Returns the seconds since their workflows have ended, by the steps that have an alert. */
+    public synchronized Map<String, Double> recent() {
         endedAt.values().removeIf(this::isOld);
-        return List.copyOf(endedAt.keySet());
+        long now = clock.millis();
+        return endedAt.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, one -> (now - one.getValue()) / 1e3));
     }
 }
