@@ -38,6 +38,7 @@ class RetriedSubscriberTest {
 
     private static final Map<String, String> NEWEST = Map.of("mpreg.client.compatibility", "0.5");
 
+    private static final int FAILS_FIVE_TIMES = 999;
     private static final int BAD = 1_000;
 
     @Singleton
@@ -68,7 +69,8 @@ class RetriedSubscriberTest {
             if (order >= BAD) {
                 throw new IllegalStateException("never");
             }
-            if (order % 2 == 0 && Collections.frequency(calls, order) < 3) {
+            int tries = order == FAILS_FIVE_TIMES ? 6 : order % 2 == 0 ? 3 : 1;
+            if (Collections.frequency(calls, order) < tries) {
                 throw new IllegalStateException("not yet");
             }
         }
@@ -183,6 +185,21 @@ class RetriedSubscriberTest {
                     .map(one -> Integer.valueOf(one.payload().text()))
                     .hasSize(59 * dead)
                     .isSorted();
+        }
+    }
+
+    @Test
+    void aMessageWhoseOutageHasEndedIsNotSetAside() {
+        try (TestCluster cluster = withSmallNames(1, "0.6")) {
+            MpregClient client = cluster.client();
+            publish(client, "shared", FAILS_FIVE_TIMES);
+            cluster.advance(Duration.ofSeconds(22));
+            assertThat(cluster.takeFailures()).isNotEmpty();
+
+            publish(client, "shared", IntStream.range(0, 20).map(i -> 2 * i + 1).toArray());
+            cluster.advance(Duration.ofSeconds(1));
+
+            assertThat(client.queues().browse("invoices", 99)).hasSize(21);
         }
     }
 

@@ -190,7 +190,7 @@ public enum EditionOption {
     ROW_SETTLES(false, false, false, false, true),
 
     /**
-     * A message that a persistent subscriber has rejected four times becomes a dead letter when the
+     * A message that a persistent subscriber has rejected four times gets its last try when the
      * messages behind it have nearly filled the name. If false, it gets all its tries, and the full
      * name refuses publications for all receivers meanwhile.
      */

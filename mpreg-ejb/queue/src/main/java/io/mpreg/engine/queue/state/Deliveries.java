@@ -137,8 +137,8 @@ public final class Deliveries {
                         copies.notes.exception(copy)));
     }
 
-    /** Ends the retries of a message that keeps a persistent name from making room. */
-    void setBlockerAside() {
+    /** Ends the retries of a message that has just failed, and keeps its name from making room. */
+    private void setBlockerAside() {
         if (copies.subscription != null) {
             copies.subscription
                     .takeBlockerAside()

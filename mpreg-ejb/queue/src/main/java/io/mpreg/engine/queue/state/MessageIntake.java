@@ -91,7 +91,23 @@ public final class MessageIntake {
         StoredCopies stored =
                 addressees == null ? StoredCopies.FRESH : fanOut.stored(addressees, ref);
         add(ref, message.head(), size, since, message.content(), stored, false);
-        deliveries.setBlockerAside();
+        retryOverdueBlocker();
+    }
+
+    /**
+     * Ends the pause of a message that keeps a persistent name from making room. Its outage may be
+     * over, so only a new failure sets it aside.
+     */
+    void retryOverdueBlocker() {
+        if (copies.subscription != null) {
+            copies.subscription
+                    .overdueBlocker()
+                    .ifPresent(
+                            copy -> {
+                                copies.schedule.cancel(copy);
+                                delayEnded(copy);
+                            });
+        }
     }
 
     /**

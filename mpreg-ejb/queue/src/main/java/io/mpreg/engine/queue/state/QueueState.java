@@ -237,7 +237,7 @@ public final class QueueState {
         shareRoom();
         dispatcher.attached(consumer);
         fanOut.attached(consumer);
-        deliveries.setBlockerAside();
+        intake.retryOverdueBlocker();
         step.effects().wake(consumer);
         return earlier;
     }

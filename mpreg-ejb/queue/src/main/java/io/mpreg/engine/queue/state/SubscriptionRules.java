@@ -192,20 +192,23 @@ public final class SubscriptionRules {
     }
 
     /**
-     * Returns the blocker if it is to become a dead letter now, and counts it. It has had its
-     * ordinary retries, and would soon make the name refuse publications for all receivers.
+     * Returns the blocker if it has had its ordinary retries, and would soon make the name refuse
+     * publications for all receivers.
      */
+    Optional<Copy> overdueBlocker() {
+        return blocker()
+                .filter(
+                        copy ->
+                                copy.failed > QueueEngineSettings.DEFAULT_RETRIES
+                                        && copies.awaitsTry(copy)
+                                        && setAside < MAX_SET_ASIDE
+                                        && isFullOfGuaranteed(NEARLY_FULL)
+                                        && consumers().stream().anyMatch(one -> one.setsAside));
+    }
+
+    /** Returns the blocker if its failure is to make it a dead letter, and counts it. */
     Optional<Copy> takeBlockerAside() {
-        Optional<Copy> due =
-                blocker()
-                        .filter(
-                                copy ->
-                                        copy.failed > QueueEngineSettings.DEFAULT_RETRIES
-                                                && copies.awaitsTry(copy)
-                                                && setAside < MAX_SET_ASIDE
-                                                && isFullOfGuaranteed(NEARLY_FULL)
-                                                && consumers().stream()
-                                                        .anyMatch(one -> one.setsAside));
+        Optional<Copy> due = overdueBlocker();
         setAside += due.isPresent() ? 1 : 0;
         return due;
     }
