@@ -73,6 +73,7 @@ class AbsentApplicationTest {
             platform.settle();
 
             assertThat(operator.decide("w", Decision.arguments("quote", 2))).isTrue();
+            platform.settle();
             assertThatThrownBy(() -> operator.decide("w", Decision.arguments("pay", 9999)))
                     .isInstanceOf(MpregAccessException.class)
                     .hasMessageContaining("private");
