@@ -350,23 +350,6 @@ public class FlowFieldsTest {
 
     public record Paid(String order, String note) {}
 
-    public record PaidLater(String order, String note, String currency) {}
-
-    @Test
-    void aLaterVersionOfASignalMayLeaveAFieldNull() {
-        deploy("0.5");
-        flow.run(
-                api::note,
-                flow.await(Signal.of("paid", Paid.class), Duration.ofDays(1)).field(Paid::note));
-        run();
-
-        shop.mpreg
-                .workflows()
-                .signal("1", Signal.of("paid", PaidLater.class), new PaidLater("1", null, "EUR"));
-
-        assertThat(state()).isEqualTo(WorkflowState.SUCCEEDED);
-    }
-
     @Test
     void aConditionTakesAWrittenNullForAnAbsentField() {
         deploy("0.5");

@@ -9,7 +9,6 @@ import io.mpreg.engine.rpc.graph.LazyJson;
 import io.mpreg.engine.rpc.graph.ValuePath;
 import io.mpreg.wire.json.Json;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The check of a signal's payload against what its wait expects. A version of the type may have
- * more fields, and a codec leaves out those that are null. So only an object that shares no field
- * with the type is known to be of another.
+ * more fields, or fewer.
  */
 public final class SignalShape {
     private SignalShape() {}
@@ -41,12 +39,8 @@ public final class SignalShape {
             if (tree instanceof Map<?, ?> object) {
                 Set<String> given = plain(object.keySet());
                 Set<String> wanted = plain(fields(wait));
-                if (!given.isEmpty() && !wanted.isEmpty() && Collections.disjoint(given, wanted)) {
-                    throw refusal(
-                            wait,
-                            "it should have the fields "
-                                    + fields(wait)
-                                    + "; write one of them, even if it is null");
+                if (!given.containsAll(wanted) && !wanted.containsAll(given)) {
+                    throw refusal(wait, "it should have the fields " + fields(wait));
                 }
             }
         }
