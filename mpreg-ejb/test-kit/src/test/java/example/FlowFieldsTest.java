@@ -350,6 +350,53 @@ public class FlowFieldsTest {
 
     public record Paid(String order, String note) {}
 
+    public record PaidLater(String order, String note, String currencyCode) {}
+
+    public record Refunded(String order, String reason) {}
+
+    private void awaitPayment(String edition, Class<?>... codec) {
+        deploy(edition, codec);
+        var paid = flow.await(Signal.of("paid", Paid.class), Duration.ofDays(1));
+        flow.run(api::note, paid.field(Paid::order));
+        run();
+    }
+
+    private void signal(Object payload) {
+        shop.mpreg.rpc().signal("1", "paid", payload);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLaterVersionOfASignalMayLeaveAFieldNull(boolean inTransaction) {
+        awaitPayment("0.6", SnakeCase.class);
+
+        Runnable send = () -> signal(new PaidLater("o1", null, "EUR"));
+        if (inTransaction) {
+            shop.commit(send);
+        } else {
+            send.run();
+        }
+
+        assertThat(state()).isEqualTo(WorkflowState.SUCCEEDED);
+        assertThat(shop.notes).containsExactly("o1");
+    }
+
+    @Test
+    void aSignalOfAnotherTypeIsRefusedAlthoughItSharesAField() {
+        awaitPayment("0.6");
+
+        assertThatThrownBy(() -> signal(new Refunded("o1", null)))
+                .hasMessageContaining("does not fit");
+    }
+
+    @Test
+    void theRefusalInAnOlderEditionNamesTheOption() {
+        awaitPayment("0.5");
+
+        assertThatThrownBy(() -> signal(new PaidLater("o1", null, "EUR")))
+                .hasMessageContaining("mpreg.client.signal-nulls=true");
+    }
+
     @Test
     void aConditionTakesAWrittenNullForAnAbsentField() {
         deploy("0.5");

@@ -226,7 +226,7 @@ public final class RemoteRpc implements RpcClient, FlowHost, ArrivedRequests {
                 Request.of(
                         WorkflowForms.SIGNAL,
                         new WorkflowForms.Signalled(
-                                requestId, signal, new Literal(payload).encode(codec), id));
+                                requestId, signal, Literal.ofSignal(payload).encode(codec), id));
         return WorkflowForms.SIGNAL
                 .reply()
                 .read(connection.await(id.isPresent() ? request.withSignalId() : request));

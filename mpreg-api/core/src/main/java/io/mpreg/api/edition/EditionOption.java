@@ -210,6 +210,13 @@ public enum EditionOption {
     ORPHANS_STAY(false, false, false, false, true),
 
     /**
+     * A record that is sent as a signal is written with its null fields, so that the wait for an
+     * earlier version of its type takes it. A condition finds that such a field exists. If false,
+     * the codec may leave them out, and a version with a new field is then refused.
+     */
+    SIGNAL_NULLS(false, false, false, false, true),
+
+    /**
      * A value in the topic of a {@code Sender} keeps its vowel, tone and accent marks, so that a
      * pattern with the same word matches. If false, they are escaped as in a cache key, with a
      * warning.

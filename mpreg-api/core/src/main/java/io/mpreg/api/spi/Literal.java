@@ -11,8 +11,20 @@ import org.jspecify.annotations.Nullable;
  * @since 0.4
  */
 public record Literal(@Nullable Object value) {
+    /**
+     * Returns the payload of a signal.
+     *
+     * @since 0.6
+     */
+    public static Literal ofSignal(@Nullable Object payload) {
+        return new Literal(payload instanceof Record typed ? new SignalValue(typed) : payload);
+    }
+
     /** Encodes the value. */
     public Payload encode(ValueCodec codec) {
+        if (value instanceof SignalValue signal) {
+            return signal.encode(codec);
+        }
         if (value instanceof Value carried) {
             return carried.payload();
         }

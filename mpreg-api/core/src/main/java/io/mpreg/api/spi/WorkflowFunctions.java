@@ -96,7 +96,8 @@ public final class WorkflowFunctions {
 
     /** Returns the workflow that delivers a signal. */
     public static RpcRequest carrier(String requestId, String signal, @Nullable Object payload) {
-        return RpcRequest.of(Command.of("deliver", SIGNAL, requestId, signal, new Literal(payload)))
+        return RpcRequest.of(
+                        Command.of("deliver", SIGNAL, requestId, signal, Literal.ofSignal(payload)))
                 .kind(CARRIER);
     }
 
@@ -115,7 +116,7 @@ public final class WorkflowFunctions {
                                                         SIGNAL,
                                                         requestId,
                                                         signal,
-                                                        new Literal(payload),
+                                                        Literal.ofSignal(payload),
                                                         id))
                                         .kind(CARRIER))
                 .orElseGet(() -> carrier(requestId, signal, payload));

@@ -153,7 +153,7 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
         // A denial by name need not wait for the workflow.
         CallRights.authorizeSignalName(caller.permissions(), name);
         signalId.ifPresent(SignalIds::checked);
-        Payload payload = new Literal(value).encode(caller.codec());
+        Payload payload = Literal.ofSignal(value).encode(caller.codec());
         caller.gate().admitPayload(payload);
         RpcHost host = durable.services().host();
         SentSignal signal =

@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.history;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.workflow.Signal;
 import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.graph.LazyJson;
@@ -40,7 +41,13 @@ public final class SignalShape {
                 Set<String> given = plain(object.keySet());
                 Set<String> wanted = plain(fields(wait));
                 if (!given.containsAll(wanted) && !wanted.containsAll(given)) {
-                    throw refusal(wait, "it should have the fields " + fields(wait));
+                    throw refusal(
+                            wait,
+                            "it should have the fields "
+                                    + fields(wait)
+                                    + ", also those that are null; a Java sender writes them with "
+                                    + EditionOption.SIGNAL_NULLS.key()
+                                    + "=true");
                 }
             }
         }
