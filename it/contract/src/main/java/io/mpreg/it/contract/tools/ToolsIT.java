@@ -151,15 +151,25 @@ public class ToolsIT {
     }
 
     @Test
+    void aConsumerDeclaresItsGroup() {
+        mpreg(0, "queue create cli-declared");
+        mpreg(0, "queue send cli-declared one");
+
+        mpreg(0, "queue consume cli-declared --group g --declare -n 1 --for 1m");
+
+        mpreg(0, "receiver undeclare cli-declared --group g");
+        mpreg(1, "receiver undeclare cli-declared --group g");
+        mpreg(0, "queue rm cli-declared -y");
+    }
+
+    @Test
     void aStreamIsReadAndItsGroupMoved() {
         mpreg(0, "queue create cli-log retainMs=7d retainBytes=1GiB");
         mpreg(0, "queue send cli-log zero");
         assertThat(mpreg(0, "queue send cli-log one")).contains("at offset 1");
         assertThat(mpreg(0, "queue read cli-log --from 1")).contains("one").doesNotContain("zero");
         String consume = "queue consume cli-log --group g --from first -n 1 --for 1m --json";
-        assertThat(mpreg(0, consume + " --declare")).contains("\"offset\":0", "zero");
-        mpreg(0, "receiver undeclare cli-log --group g");
-        mpreg(1, "receiver undeclare cli-log --group g");
+        assertThat(mpreg(0, consume)).contains("\"offset\":0", "zero");
         assertThat(mpreg(0, "queue seek cli-log --group g --to 9 -y"))
                 .contains("nearest is offset 2");
         assertThat(mpreg(0, "queue show cli-log")).containsPattern("g +2 +0 +0");
