@@ -42,6 +42,7 @@ import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.PolicyBook;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.rpc.RpcEngine;
+import io.mpreg.engine.rpc.RpcNeighbours;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.schedule.NodeSchedules;
@@ -91,6 +92,7 @@ public final class SessionNode implements AutoCloseable {
     private @Nullable Throwable channelFailure;
 
     private final Platform platform;
+    private final Gate gate = new Gate(GateSettings.defaults());
 
     public SessionNode() {
         this(SessionSettings.defaults(), PubSubSettings.defaults());
@@ -128,7 +130,17 @@ public final class SessionNode implements AutoCloseable {
                         platform,
                         MemoryBudget.unlimited());
         monitor = new NodeMonitor(MonitorSettings.defaults(), NODE, platform, ulids);
-        rpc = new RpcEngine(RpcSettings.defaults(), NODE, platform, ulids, router, monitor);
+        rpc =
+                new RpcEngine(
+                        RpcSettings.defaults(),
+                        NODE,
+                        platform,
+                        ulids,
+                        router,
+                        monitor,
+                        MemoryBudget.unlimited(),
+                        gate,
+                        RpcNeighbours.NONE);
         cache =
                 new CacheEngine(
                         CacheSettings.defaults(),
@@ -167,7 +179,7 @@ public final class SessionNode implements AutoCloseable {
                                                 new ClientContext(
                                                         Caller.NODE,
                                                         Codecs.plain(),
-                                                        new Gate(GateSettings.defaults()),
+                                                        gate,
                                                         tasks::add))),
                                 Optional.empty()));
         sessions = new Sessions(settings, NODE, platform, ulids, monitor, memory, Client::new);
@@ -284,12 +296,7 @@ public final class SessionNode implements AutoCloseable {
         private final NodeQueueClient queueing;
 
         Client(Caller caller) {
-            context =
-                    new ClientContext(
-                            caller,
-                            new PayloadCodec(),
-                            new Gate(GateSettings.defaults()),
-                            platform.workers());
+            context = new ClientContext(caller, new PayloadCodec(), gate, platform.workers());
             calls =
                     rpc.client(
                             new ClientContext(
