@@ -1,6 +1,7 @@
 package io.mpreg.client.rpc;
 
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Value;
 import io.mpreg.api.codec.ValueCodec;
@@ -24,6 +25,7 @@ import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowReport;
+import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.BinaryReplies;
@@ -40,6 +42,7 @@ import io.mpreg.wire.rpc.EncodedDecision;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.rpc.SignalIds;
+import io.mpreg.wire.rpc.StepTry;
 import io.mpreg.wire.rpc.WorkflowForms;
 import java.time.Duration;
 import java.util.List;
@@ -276,5 +279,15 @@ public final class RemoteRpc implements RpcClient, FlowHost, ArrivedRequests {
     @Override
     public List<FunctionReport> analytics() {
         return connection.call(RpcForms.ANALYTICS, Nothing.VALUE);
+    }
+
+    @Override
+    public void checkPlan(Payload plan, StepTry.Planning terms) {
+        connection.call(WorkflowForms.CHECK_PLAN, new WorkflowForms.Planned(plan, terms));
+    }
+
+    @Override
+    public Optional<WorkflowStages> stages(String requestId) {
+        return connection.call(WorkflowForms.STAGES, requestId);
     }
 }

@@ -217,6 +217,12 @@ public enum EditionOption {
     SIGNAL_NULLS(false, false, false, false, true),
 
     /**
+     * A workflow is refused if one of its steps can never run, because it needs conditions that
+     * exclude each other. If false, the log has a warning, and the step is skipped.
+     */
+    NO_DEAD_STEPS(false, false, false, false, true),
+
+    /**
      * A value in the topic of a {@code Sender} keeps its vowel, tone and accent marks, so that a
      * pattern with the same word matches. If false, they are escaped as in a cache key, with a
      * warning.

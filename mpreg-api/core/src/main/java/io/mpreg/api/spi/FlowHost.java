@@ -1,6 +1,13 @@
 package io.mpreg.api.spi;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.workflow.WorkflowStages;
+import io.mpreg.wire.rpc.StepTry;
+import java.util.Optional;
 
 /**
  * A client of RPC, as the builder of a workflow needs it. Applications do not use it.
@@ -8,9 +15,38 @@ import io.mpreg.api.codec.ValueCodec;
  * @since 0.5
  */
 public interface FlowHost {
+
+    /**
+     * Returns a client of MPREG as a host, and refuses any other.
+     *
+     * @since 0.6
+     */
+    static FlowHost of(RpcClient rpc) {
+        if (rpc instanceof FlowHost host) {
+            return host;
+        }
+        throw MpregException.of(
+                ErrorCode.CONFLICT,
+                "stages and children need a client of MPREG, not " + rpc.getClass().getName());
+    }
+
     /** Returns the application's codec. */
     ValueCodec codec();
 
     /** Works like {@link UnstartedFlows#watch}. */
     Runnable watchFlow(UnstartedFlows.Defined flow);
+
+    /**
+     * Refuses a plan that its workflow could not run.
+     *
+     * @since 0.6
+     */
+    void checkPlan(Payload plan, StepTry.Planning terms);
+
+    /**
+     * Returns the stages of a workflow; empty if it is unknown.
+     *
+     * @since 0.6
+     */
+    Optional<WorkflowStages> stages(String requestId);
 }

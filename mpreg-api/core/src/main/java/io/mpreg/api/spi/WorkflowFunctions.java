@@ -51,6 +51,35 @@ public final class WorkflowFunctions {
      */
     public static final String CANCELLATION = "mpreg.cancellation";
 
+    /**
+     * Returns the value of the first step that was not skipped, among those that its arguments
+     * name.
+     *
+     * @since 0.6
+     */
+    public static final String EITHER = "mpreg.workflow.either";
+
+    /**
+     * Starts the workflow of an id and a request as a child, and waits until its steps are done.
+     *
+     * @since 0.6
+     */
+    public static final String CHILD = "mpreg.workflow.child";
+
+    /**
+     * Undoes the child of an id. It is the compensation of {@link #CHILD}.
+     *
+     * @since 0.6
+     */
+    public static final String UNDO_CHILD = "mpreg.workflow.undo-child";
+
+    /**
+     * Waits until a child's parent cannot undo it any more. Only the node adds this step.
+     *
+     * @since 0.6
+     */
+    public static final String AWAIT_PARENT = "mpreg.workflow.await-parent";
+
     /** The kind of a signal on its way. */
     public static final String CARRIER = "mpreg.signal";
 
@@ -61,14 +90,14 @@ public final class WorkflowFunctions {
 
     private static final Duration LISTENING = Duration.ofDays(14);
 
+    private static final Set<String> ALL =
+            Set.of(VALUE, AWAIT, SIGNAL, CANCEL, EITHER, CHILD, UNDO_CHILD, AWAIT_PARENT);
+
     private WorkflowFunctions() {}
 
     /** Returns whether a function is one of these. */
     public static boolean includes(String function) {
-        return function.equals(VALUE)
-                || function.equals(AWAIT)
-                || function.equals(SIGNAL)
-                || function.equals(CANCEL);
+        return ALL.contains(function);
     }
 
     /** Returns whether the workflows of a kind serve others, and so keep no result. */

@@ -4,8 +4,10 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.codec.WrittenField;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.spi.Literal;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,15 @@ public sealed class Input<T> permits Step {
         this.former = former;
         this.flow = flow;
         this.written = written;
+    }
+
+    /** Returns the list of some inputs. */
+    static <T> Input<List<T>> listOf(Flow flow, Input<?>... items) {
+        return new Input<>(
+                Stream.of(items).map(item -> item.argument).toList(),
+                Stream.of(items).map(item -> item.former).toList(),
+                flow,
+                null);
     }
 
     /** Returns a constant. Nothing in its JSON is taken for a reference. */

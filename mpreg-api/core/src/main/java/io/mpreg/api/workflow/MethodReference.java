@@ -40,6 +40,10 @@ final class MethodReference {
         return lambda.getImplMethodName();
     }
 
+    boolean returnsStage() {
+        return lambda.getImplMethodSignature().endsWith(")" + Stage.class.descriptorString());
+    }
+
     /** Returns the call of a service's method. */
     Command command(String step, Function<Input<?>, Object> form, Input<?>... inputs) {
         Object[] arguments = Stream.of(inputs).map(form).toArray();

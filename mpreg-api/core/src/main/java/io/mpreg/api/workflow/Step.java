@@ -1,8 +1,10 @@
 package io.mpreg.api.workflow;
 
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.spi.WorkflowFunctions;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;
@@ -61,6 +63,7 @@ public final class Step<T> extends Input<T> {
     }
 
     private Step<T> compensate(Serializable method, Input<?>... inputs) {
+        refuseForChild("undo", "its own compensations undo it");
         MethodReference undo = new MethodReference(method);
         command =
                 undoneBy(command, undo.command(name(), input -> input.argument, owner.own(inputs)));
@@ -75,11 +78,13 @@ public final class Step<T> extends Input<T> {
 
     /** Tries it again after failures. */
     public Step<T> retry(Retry rule) {
+        refuseForChild("retry", "give its steps the rule");
         return changed(step -> step.retry(rule));
     }
 
     /** Limits the time of each try. */
     public Step<T> timeout(Duration time) {
+        refuseForChild("timeout", "give it a deadline");
         return changed(step -> step.timeout(time));
     }
 
@@ -107,6 +112,12 @@ public final class Step<T> extends Input<T> {
                         tested, operator, owner.fields.operand(result.written, operator, value));
         formerCommand = formerCommand.when((Ref) result.former, operator, value);
         return this;
+    }
+
+    private void refuseForChild(String option, String remedy) {
+        if (command.function().equals(WorkflowFunctions.CHILD)) {
+            throw MpregRequestException.field(option, "a child takes none; " + remedy);
+        }
     }
 
     private Step<T> changed(UnaryOperator<Command> change) {

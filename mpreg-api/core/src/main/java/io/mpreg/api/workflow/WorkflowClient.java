@@ -1,7 +1,10 @@
 package io.mpreg.api.workflow;
 
 import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.spi.FlowHost;
+import io.mpreg.api.spi.PlanningCall;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Workflows with types. {@link RpcClient} has their results and states, and an operator's
@@ -28,6 +31,27 @@ public final class WorkflowClient {
     public Flow define(String kind, String id) {
         Signal.checkName("kind", kind);
         return new Flow(rpc, kind, Objects.requireNonNull(id, "id"));
+    }
+
+    /**
+     * Begins the next stage of the workflow whose planning step runs on this thread. That step
+     * returns the flow's {@code then}, {@code repeat} or {@link Flow#last}.
+     *
+     * @throws io.mpreg.api.MpregException if no planning step runs
+     * @since 0.6
+     */
+    public Flow next() {
+        return new Flow(rpc, PlanningCall.current());
+    }
+
+    /**
+     * Returns the stages, the parent and the children of a workflow; empty if it is unknown. It
+     * needs the rights of {@link RpcClient#status}.
+     *
+     * @since 0.6
+     */
+    public Optional<WorkflowStages> stages(String id) {
+        return FlowHost.of(rpc).stages(id);
     }
 
     /** Sends a signal as {@link RpcClient#signal(String, String, Object)} does. */

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.wire.form.Form;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The terms of one try of a workflow's step: the field {@code step} of {@code rpc.invoke}.
@@ -19,6 +20,9 @@ import java.util.List;
  * @param onPurpose whether the workflow is undone only on purpose, so that a fault ends no step.
  *     Only nodes are told
  * @param settles whether the workflow has stopped, and calls the step only to learn its outcome
+ * @param round the round of the step, after which its row is not needed; 0 in a workflow without
+ *     stages
+ * @param plans present for the call of a planning step
  */
 public record StepTry(
         String run,
@@ -28,7 +32,9 @@ public record StepTry(
         boolean foreign,
         List<Undo> unless,
         boolean onPurpose,
-        boolean settles) {
+        boolean settles,
+        int round,
+        Optional<Planning> plans) {
 
     /** A type of the refusal which says that no try of a step has had an effect, or ever will. */
     public static final String NOT_DONE = CommandOutcome.Error.NOT_DONE;
@@ -38,10 +44,25 @@ public record StepTry(
 
     /** The form in the protocol. */
     public static final Form<StepTry> FORM =
-            Form.builder(StepTry.class).omitPreset("unless", "onPurpose", "settles").build();
+            Form.builder(StepTry.class)
+                    .omitPreset("unless", "onPurpose", "settles", "round")
+                    .build();
 
     /** A compensation, by the parts of its row's key. */
     public record Undo(String command, String function) {}
+
+    /**
+     * The terms of a plan.
+     *
+     * @param stage the number of the stage that it begins
+     * @param room the most steps that it may have
+     * @param lineage the ids of its workflow, of the parent of that, and so on
+     */
+    public record Planning(int stage, int room, List<String> lineage) {
+        public Planning {
+            lineage = List.copyOf(lineage);
+        }
+    }
 
     /** The work that a try asks for. */
     public enum Purpose {
@@ -62,7 +83,17 @@ public record StepTry(
 
     /** Creates the terms for a provider in the workflow's cluster. */
     public StepTry(String run, Purpose purpose, List<String> repeated, long maxValueBytes) {
-        this(run, purpose, repeated, maxValueBytes, false, List.of(), false, false);
+        this(
+                run,
+                purpose,
+                repeated,
+                maxValueBytes,
+                false,
+                List.of(),
+                false,
+                false,
+                0,
+                Optional.empty());
     }
 
     /** Returns the terms of {@link Purpose#INQUIRE}. */
@@ -103,11 +134,38 @@ public record StepTry(
                 foreign,
                 unless,
                 false,
-                settles);
+                settles,
+                round,
+                plans);
     }
 
     /** Returns these terms as they arrive in another cluster. */
     public StepTry asForeign() {
-        return new StepTry(run, purpose, repeated, maxValueBytes, true, unless, onPurpose, settles);
+        return new StepTry(
+                run,
+                purpose,
+                repeated,
+                maxValueBytes,
+                true,
+                unless,
+                onPurpose,
+                settles,
+                round,
+                plans);
+    }
+
+    /** Returns these terms for a step of a round. */
+    public StepTry inRound(int number) {
+        return new StepTry(
+                run,
+                purpose,
+                repeated,
+                maxValueBytes,
+                foreign,
+                unless,
+                onPurpose,
+                settles,
+                number,
+                plans);
     }
 }

@@ -11,6 +11,7 @@ import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowReport;
+import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.form.Form;
@@ -73,6 +74,27 @@ public final class WorkflowForms {
                                 out.put("found", status.isPresent());
                                 status.ifPresent(one -> out.put("workflow", REPORT.json(one)));
                             }));
+
+    public static final Form<WorkflowStages> STAGES_FORM = Form.of(WorkflowStages.class);
+
+    public static final Operation<String, Optional<WorkflowStages>> STAGES =
+            Operation.of(
+                    "rpc.stages",
+                    TEXT.in("requestId"),
+                    Form.byHand(
+                            List.of("found", "stages"),
+                            in -> in.optionalObject("stages").map(STAGES_FORM::read),
+                            (stages, out) -> {
+                                out.put("found", stages.isPresent());
+                                stages.ifPresent(one -> out.put("stages", STAGES_FORM.json(one)));
+                            }));
+
+    /** The request of {@link #CHECK_PLAN}. */
+    public record Planned(Payload payload, StepTry.Planning plans) {}
+
+    /** The reply is always true, because a bad plan is an error. */
+    public static final Operation<Planned, Boolean> CHECK_PLAN =
+            Operation.of("rpc.checkPlan", Form.of(Planned.class), FLAG.in("valid"));
 
     public static final Operation<Search, WorkflowOverview> LIST =
             Operation.of("rpc.workflows", SEARCH, OVERVIEW);

@@ -39,7 +39,8 @@ public final class WorkflowOptions {
                     new Field(ONE_EVENT_EACH, EditionOption.ONE_EVENT_EACH),
                     new Field("strictIds", EditionOption.STRICT_IDS),
                     new Field(UNDO_ON_PURPOSE, EditionOption.UNDO_ON_PURPOSE),
-                    new Field(KEEP_RESULTS, EditionOption.KEEP_RESULTS));
+                    new Field(KEEP_RESULTS, EditionOption.KEEP_RESULTS),
+                    new Field("noDeadSteps", EditionOption.NO_DEAD_STEPS));
 
     private WorkflowOptions() {}
 
@@ -54,6 +55,9 @@ public final class WorkflowOptions {
 
     /* Signals, listeners and calls by topic have nothing to undo or to keep, and must reach older nodes too. */
     private static boolean applies(EditionOption option, RpcRequest request) {
+        if (option == EditionOption.NO_DEAD_STEPS) {
+            return request.commands().stream().anyMatch(step -> !step.conditions().isEmpty());
+        }
         return (option != EditionOption.UNDO_ON_PURPOSE && option != EditionOption.KEEP_RESULTS)
                 || !(WorkflowFunctions.serves(request.kind().orElse(""))
                         || TriggeredCalls.includes(request));

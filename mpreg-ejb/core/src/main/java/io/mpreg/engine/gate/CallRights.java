@@ -200,6 +200,27 @@ public final class CallRights {
                         && application.equals(ArchiveName.withoutVersion(caller.application())));
     }
 
+    /**
+     * Returns whether a provider may plan the steps of a workflow, which get the rights of its
+     * starter. On an open node anybody can be anybody, so only another cluster may not.
+     */
+    public static boolean mayPlan(Permissions starter, String function, FunctionOwner provider) {
+        Grant shared = starter.grant(Action.ADMINISTER);
+        return !provider.foreign()
+                && (!starter.settings().secured()
+                        || provider.includes(starter.caller())
+                        || (shared.source() == Grant.Source.RULES && shared.lists(function)));
+    }
+
+    /** Records and returns the denial after {@link #mayPlan} has failed. */
+    public static MpregException denyPlanning(Permissions starter, String function) {
+        return starter.deny(
+                Action.CALL,
+                function,
+                "it plans steps with the rights of the workflow's starter, so only the starter's own application may provide it; start the workflow there, or have an admin run: mpreg rule put NAME 'allow administer on %s to %s'"
+                        .formatted(function, subject(starter.caller())));
+    }
+
     /** Records and returns the denial after {@link #mayCall} has failed. */
     public static MpregException denyPrivate(
             Permissions caller, String function, String privateTo) {

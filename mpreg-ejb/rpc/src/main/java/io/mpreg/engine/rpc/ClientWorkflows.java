@@ -12,6 +12,7 @@ import io.mpreg.api.workflow.Signal;
 import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowReport;
+import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.CallRights;
@@ -23,9 +24,11 @@ import io.mpreg.engine.rpc.cluster.RemoteRequests;
 import io.mpreg.engine.rpc.durable.CallDraft;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
+import io.mpreg.engine.rpc.history.Round;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.history.WorkflowCursor;
 import io.mpreg.engine.rpc.peer.SentSignal;
+import io.mpreg.engine.rpc.peer.WorkflowPosition;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
@@ -45,6 +48,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +72,35 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                 Optional.empty(),
                 () -> own().status(id, caller.permissions()),
                 others -> others.status(id, caller));
+    }
+
+    /* A node of 0.5.0 knows no such question, and beside it no workflow has stages. */
+    CompletableFuture<Optional<WorkflowStages>> stages(String id) {
+        if (cluster != null && OlderKeepers.mayExist(cluster.releaseGate())) {
+            return status(id)
+                    .thenApply(known -> known.map(report -> Round.single(report.status())));
+        }
+        return ask(
+                id,
+                Optional.empty(),
+                () -> own().stages(id, caller.permissions()),
+                others -> others.stages(id, caller));
+    }
+
+    CompletableFuture<Optional<WorkflowPosition>> position(String id) {
+        return ask(
+                id,
+                Optional.empty(),
+                () -> CompletableFuture.completedFuture(own().position(id, caller.permissions())),
+                others -> others.position(id, caller));
+    }
+
+    CompletableFuture<String> submitChild(RpcRequest request, UnaryOperator<StoredCall> asChild) {
+        if (cluster != null) {
+            OlderKeepers.requireStages(cluster.releaseGate());
+        }
+        CallDraft plain = durable.draft(request, caller);
+        return store(request, new CallDraft(asChild.apply(plain.call()), caller, plain.timeout()));
     }
 
     CompletableFuture<Boolean> cancel(String id) {

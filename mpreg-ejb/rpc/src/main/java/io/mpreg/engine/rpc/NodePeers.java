@@ -1,6 +1,8 @@
 package io.mpreg.engine.rpc;
 
 import io.mpreg.api.Headers;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.cluster.spi.Belonging;
 import io.mpreg.engine.gate.ClientContext;
@@ -8,15 +10,18 @@ import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.LateTries;
 import io.mpreg.engine.rpc.cluster.SignalSearch;
 import io.mpreg.engine.rpc.durable.KeptCalls;
+import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.peer.SentSignal;
 import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.peer.WorkflowPeers;
+import io.mpreg.engine.rpc.peer.WorkflowPosition;
 import io.mpreg.engine.rpc.provider.LateValues;
 import io.mpreg.engine.rpc.provider.StepQuery;
 import io.mpreg.engine.rpc.v050.OlderKeepers;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The peers of the workflows of a node, which may be alone. */
@@ -104,5 +109,29 @@ record NodePeers(KeptCalls durable, LateTries tries, @Nullable ClusterRpc cluste
         if (cluster != null) {
             cluster.members().announce(requestId);
         }
+    }
+
+    @Override
+    public boolean runsStages() {
+        return cluster == null || !OlderKeepers.mayExist(cluster.releaseGate());
+    }
+
+    @Override
+    public CompletableFuture<Optional<WorkflowPosition>> position(
+            String requestId, ClientContext by) {
+        return runsStages()
+                ? new ClientWorkflows(durable, cluster, by).position(requestId)
+                : CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    @Override
+    public CompletableFuture<Optional<WorkflowReport>> report(String requestId, ClientContext by) {
+        return new ClientWorkflows(durable, cluster, by).status(requestId);
+    }
+
+    @Override
+    public CompletableFuture<?> submitChild(
+            RpcRequest request, UnaryOperator<StoredCall> asChild, ClientContext by) {
+        return new ClientWorkflows(durable, cluster, by).submitChild(request, asChild);
     }
 }

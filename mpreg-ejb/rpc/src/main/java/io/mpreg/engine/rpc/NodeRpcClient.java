@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.Value;
@@ -17,7 +18,6 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
-import io.mpreg.api.spi.FlowHost;
 import io.mpreg.api.spi.UnstartedFlows;
 import io.mpreg.api.workflow.Decision;
 import io.mpreg.api.workflow.DecisionTally;
@@ -26,6 +26,7 @@ import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowReport;
+import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.CallRights;
@@ -46,6 +47,7 @@ import io.mpreg.engine.traffic.TrafficMeter;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.EncodedDecision;
 import io.mpreg.wire.rpc.SignalIds;
+import io.mpreg.wire.rpc.StepTry;
 import io.mpreg.wire.rpc.TriggeredCalls;
 import io.mpreg.wire.rpc.WorkflowForms;
 import java.util.List;
@@ -63,7 +65,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The RPC operations of one client of the node. */
-final class NodeRpcClient implements SessionRpc, FlowHost {
+final class NodeRpcClient implements SessionRpc {
 
     private static final String SINGLE = "call";
 
@@ -222,6 +224,21 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
     @Override
     public CompletableFuture<Optional<WorkflowReport>> reportAsync(String requestId) {
         return submitted().status(requestId);
+    }
+
+    @Override
+    public Optional<WorkflowStages> stages(String requestId) {
+        return answer(stagesAsync(requestId));
+    }
+
+    @Override
+    public CompletableFuture<Optional<WorkflowStages>> stagesAsync(String requestId) {
+        return submitted().stages(requestId);
+    }
+
+    @Override
+    public void checkPlan(Payload plan, StepTry.Planning terms) {
+        durable().checkPlan(plan, terms, context);
     }
 
     @Override

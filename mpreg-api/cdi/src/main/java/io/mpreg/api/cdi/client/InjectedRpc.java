@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.client;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Value;
 import io.mpreg.api.cdi.node.NodeTracker;
@@ -33,9 +34,11 @@ import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowReport;
+import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.SignalIds;
+import io.mpreg.wire.rpc.StepTry;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.transaction.DeferredCall;
 import java.util.List;
@@ -114,6 +117,17 @@ final class InjectedRpc implements RpcClient, FlowHost {
             end.run();
         }
         return end;
+    }
+
+    @Override
+    public void checkPlan(Payload plan, StepTry.Planning terms) {
+        FlowHost.of(rpc()).checkPlan(plan, terms);
+    }
+
+    @Override
+    public Optional<WorkflowStages> stages(String requestId) {
+        return starts.ask(
+                requestId, () -> FlowHost.of(rpc()).stages(requestId), Optional::isPresent);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.MpregTouches;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.spi.Advice;
+import io.mpreg.api.spi.PlanningCall;
 import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.ReportedFailure;
@@ -101,7 +102,11 @@ final class StepCalls {
                                 () ->
                                         asks
                                                 ? inquire(context, terms, handBack)
-                                                : call(context, terms, handBack, method));
+                                                : call(
+                                                        context,
+                                                        terms,
+                                                        handBack,
+                                                        planning(terms, method)));
                     };
             return asks || leavesThread
                     ? work.call(() -> {})
@@ -109,6 +114,18 @@ final class StepCalls {
         } catch (Exception e) {
             throw hasNoUnknownEffect() ? conclusive(e) : e;
         }
+    }
+
+    /** Lets the method of a planning step return its plan. */
+    private Callable<?> planning(StepTry terms, Callable<?> method) {
+        return terms.plans()
+                .<Callable<?>>map(
+                        plans ->
+                                () ->
+                                        new Value(
+                                                PlanningCall.run(plans, method),
+                                                application.codec()))
+                .orElse(method);
     }
 
     /** Returns whether a try that has left no row has had no effect. */

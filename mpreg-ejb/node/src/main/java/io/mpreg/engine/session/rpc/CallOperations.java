@@ -57,6 +57,15 @@ public final class CallOperations {
                                         ? rpc.cancelArrivedAsync(one.requestId())
                                         : rpc.cancelAsync(one.requestId()));
         rows.addAsync(WorkflowForms.STATUS, CALL, WORKER, SessionRpc::reportAsync);
+        rows.addAsync(WorkflowForms.STAGES, CALL, WORKER, SessionRpc::stagesAsync);
+        rows.add(
+                WorkflowForms.CHECK_PLAN,
+                CALL,
+                WORKER,
+                (rpc, one) -> {
+                    rpc.checkPlan(one.payload(), one.plans());
+                    return true;
+                });
         rows.add(WorkflowForms.LIST, CALL, WORKER, SessionRpc::search);
         rows.addAsync(WorkflowForms.DECIDE, CANCEL, WORKER, SessionRpc::decideAsync);
         rows.addAsync(WorkflowForms.DECIDE_ALL, CANCEL, WORKER, SessionRpc::decideAllAsync);

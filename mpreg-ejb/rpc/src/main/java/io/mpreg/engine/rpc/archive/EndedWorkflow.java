@@ -15,7 +15,8 @@ import java.util.Optional;
  *
  * @param digest the first 64 bits of its digest
  * @param keepsResult whether its result must last as long
- * @param signals a {@link #signal} for each that it has taken
+ * @param signals a {@link #signal} for each that it has taken in its last round, and the marks of
+ *     earlier ones
  */
 public record EndedWorkflow(
         String id,

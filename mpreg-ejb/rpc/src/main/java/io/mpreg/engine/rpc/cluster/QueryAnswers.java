@@ -8,6 +8,7 @@ import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.peer.SentSignal;
 import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.peer.WorkflowCopy;
+import io.mpreg.engine.rpc.peer.WorkflowPosition;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.wire.Fields;
@@ -72,6 +73,19 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
                                                     status.<Map<String, ?>>map(
                                                                     WorkflowForms.REPORT::json)
                                                             .orElse(NO)));
+            case STAGES ->
+                    durable.stages(id, by)
+                            .thenCompose(
+                                    stages ->
+                                            now(
+                                                    stages.<Map<String, ?>>map(
+                                                                    WorkflowForms.STAGES_FORM::json)
+                                                            .orElse(NO)));
+            case POSITION ->
+                    now(
+                            durable.position(id, by)
+                                    .<Map<String, ?>>map(WorkflowPosition.FORM::json)
+                                    .orElse(NO));
             case LIST ->
                     now(
                             WorkflowForms.OVERVIEW.json(

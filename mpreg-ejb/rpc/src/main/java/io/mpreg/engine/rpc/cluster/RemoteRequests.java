@@ -6,6 +6,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowReport;
+import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
@@ -16,6 +17,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.cluster.RequestQuery.Kind;
 import io.mpreg.engine.rpc.durable.CallDraft;
 import io.mpreg.engine.rpc.peer.SentSignal;
+import io.mpreg.engine.rpc.peer.WorkflowPosition;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.RequestIdentity;
 import io.mpreg.engine.rpc.spi.KnownRequest;
@@ -97,6 +99,19 @@ public final class RemoteRequests {
                 .thenApplyAsync(
                         answer -> nonEmpty(answer).map(WorkflowForms.REPORT::read),
                         cluster.workers());
+    }
+
+    /** Yields the stages of a workflow. It fails as {@link #cancel} does. */
+    public CompletableFuture<Optional<WorkflowStages>> stages(String requestId, ClientContext by) {
+        return anywhere(new RequestQuery(Kind.STAGES, requestId, by))
+                .thenApply(answer -> nonEmpty(answer).map(WorkflowForms.STAGES_FORM::read));
+    }
+
+    /** Yields the position of a workflow. It fails as {@link #cancel} does. */
+    public CompletableFuture<Optional<WorkflowPosition>> position(
+            String requestId, ClientContext by) {
+        return anywhere(new RequestQuery(Kind.POSITION, requestId, by))
+                .thenApply(answer -> nonEmpty(answer).map(WorkflowPosition.FORM::read));
     }
 
     /** Gives a workflow a decision. It fails as {@link #cancel} does. */

@@ -66,7 +66,9 @@ record RequestQuery(Kind kind, String id, Caller caller, String detail) {
         /** Stores the request in the detail, if the node has its listener. */
         TAKE_OVER,
         /** Stores the request in the detail, if the node keeps the caller's cancellation of it. */
-        TAKE_CANCELLED
+        TAKE_CANCELLED,
+        STAGES,
+        POSITION
     }
 
     RequestQuery(Kind kind, String id, ClientContext by) {

@@ -9,9 +9,13 @@ import io.mpreg.api.workflow.Signal;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.graph.Graph;
+import io.mpreg.engine.rpc.graph.GraphBuilder;
+import io.mpreg.engine.rpc.graph.StageRules;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.rpc.workflow.EndSender;
+import io.mpreg.wire.rpc.StepTry;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -126,6 +130,18 @@ public final class KeptCalls {
     /** Fails as {@link #submit} would fail now, and stores nothing. */
     public void check(RpcRequest request, ClientContext caller) {
         own.check(draft(request, caller));
+    }
+
+    /**
+     * Refuses a plan that its workflow could not take, or for whose calls no deployed method fits.
+     */
+    public void checkPlan(Payload plan, StepTry.Planning terms, ClientContext planner) {
+        RpcSettings settings = services.host().settings();
+        Graph graph =
+                GraphBuilder.ofStored(
+                        settings, RpcRequest.of(StageRules.read(plan, terms)), planner);
+        StageRules.checkPlan(settings, graph, graph.commands(), terms, planner);
+        services.workflows().fit().functions().requireFit(graph);
     }
 
     /** Stops running requests; open requests resume at the next start. */

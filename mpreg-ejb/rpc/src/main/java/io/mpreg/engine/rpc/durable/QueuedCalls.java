@@ -7,6 +7,7 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowReport;
+import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
@@ -19,6 +20,7 @@ import io.mpreg.engine.rpc.peer.MoveStep;
 import io.mpreg.engine.rpc.peer.SentSignal;
 import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.peer.WorkflowCopy;
+import io.mpreg.engine.rpc.peer.WorkflowPosition;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
@@ -356,6 +358,16 @@ public final class QueuedCalls implements CallStore {
     /** Yields the state of a request and its commands; empty if the request is unknown. */
     public CompletableFuture<Optional<WorkflowReport>> status(String id, Permissions by) {
         return askIfOpen(open -> open.queries().status(id, by), Optional.empty());
+    }
+
+    /** Yields the stages of a workflow; empty if it is unknown. */
+    public CompletableFuture<Optional<WorkflowStages>> stages(String id, Permissions by) {
+        return askIfOpen(open -> open.queries().stages(id, by), Optional.empty());
+    }
+
+    /** Returns the position of a workflow; empty if it is unknown. */
+    public Optional<WorkflowPosition> position(String id, Permissions by) {
+        return ifOpen(open -> open.queries().position(id, by), Optional.empty());
     }
 
     /** Lists a page of the requests that a caller may see. */

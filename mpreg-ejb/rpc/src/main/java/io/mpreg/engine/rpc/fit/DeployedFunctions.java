@@ -1,8 +1,11 @@
 package io.mpreg.engine.rpc.fit;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.engine.rpc.graph.CommandPlan;
+import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.time.Clock;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The functions as the applications have declared them at their latest start. A declaration is
@@ -79,9 +83,28 @@ public final class DeployedFunctions {
                 .toList();
     }
 
+    /** Refuses a graph with a call that no method takes. */
+    public void requireFit(Graph graph) {
+        for (CommandPlan plan :
+                Stream.concat(graph.commands().stream(), graph.compensations().values().stream())
+                        .toList()) {
+            Optional<String> reason =
+                    misfit(plan, RemainingCall.of("", plan.name(), plan, any -> JsonKind.ANY));
+            if (reason.isPresent()) {
+                throw MpregException.of(
+                        ErrorCode.BAD_GRAPH,
+                        "step '" + plan.name() + "' could not run: " + reason.get(),
+                        Map.of("command", plan.name(), "path", "function"));
+            }
+        }
+    }
+
     /** Returns why no method takes a call of a workflow; empty if one may. */
     public Optional<String> misfit(CommandPlan plan, History history) {
-        RemainingCall call = RemainingCall.of("", plan, history);
+        return misfit(plan, RemainingCall.of("", plan, history));
+    }
+
+    private Optional<String> misfit(CommandPlan plan, RemainingCall call) {
         return misfit(call.function(), call.versions(), call.args(), call.kwargs())
                 .filter(any -> plan.requirements().cluster().isEmpty());
     }

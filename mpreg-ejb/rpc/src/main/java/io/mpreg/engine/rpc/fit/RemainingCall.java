@@ -5,12 +5,14 @@ import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Template;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.LatestStep;
 import io.mpreg.wire.name.VersionConstraint;
 import io.mpreg.wire.rpc.JsonKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * A step or compensation that a workflow may still call. It has no values, so most workflows of a
@@ -31,7 +33,7 @@ record RemainingCall(
             CommandPlan plan = history.plan(call);
             Fact.Outcome ofStep = history.outcome(history.graph.commandOf(plan).index());
             if (history.outcome(call) == null
-                    && (ofStep == null || ofStep.effect())
+                    && (ofStep == null || (ofStep.effect() && !history.isSettled()))
                     && !plan.isBuiltIn()
                     && plan.requirements().cluster().isEmpty()) {
                 all.add(of(kind, history.edited(plan), history));
@@ -41,24 +43,41 @@ record RemainingCall(
     }
 
     static RemainingCall of(String kind, CommandPlan plan, History history) {
+        return of(
+                kind,
+                history.round.isStaged() ? LatestStep.nameOf(plan) : plan.name(),
+                plan,
+                reference -> known(reference, history));
+    }
+
+    /** Creates a call. The function gives the kinds of the values to which it refers. */
+    static RemainingCall of(
+            String kind,
+            String step,
+            CommandPlan plan,
+            Function<Template.Reference, JsonKind> values) {
         Map<String, JsonKind> kwargs = new HashMap<>();
-        plan.kwargs().forEach((name, arg) -> kwargs.put(name, json(arg, history)));
+        plan.kwargs().forEach((name, arg) -> kwargs.put(name, json(arg, values)));
         return new RemainingCall(
                 kind,
-                plan.name(),
+                step,
                 plan.requirements().function(),
                 plan.requirements().versions(),
-                plan.args().stream().map(arg -> json(arg, history)).toList(),
+                plan.args().stream().map(arg -> json(arg, values)).toList(),
                 Map.copyOf(kwargs));
     }
 
-    private static JsonKind json(Template argument, History history) {
+    private static JsonKind json(Template argument, Function<Template.Reference, JsonKind> values) {
         if (argument instanceof Template.Constant constant) {
             return JsonKind.of(constant.payload());
         }
         if (!(argument instanceof Template.Reference reference)) {
             return argument instanceof Template.Items ? JsonKind.LIST : JsonKind.OBJECT;
         }
+        return values.apply(reference);
+    }
+
+    private static JsonKind known(Template.Reference reference, History history) {
         Integer step = history.graph.indexes().get(reference.name());
         Fact.Outcome end = step == null ? null : history.outcome(step);
         Payload value =

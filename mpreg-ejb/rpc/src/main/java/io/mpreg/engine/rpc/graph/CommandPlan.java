@@ -4,6 +4,7 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.name.VersionConstraint;
+import io.mpreg.wire.rpc.StagePlan;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -66,12 +67,38 @@ public record CommandPlan(
         return WorkflowFunctions.includes(command.function());
     }
 
+    /** Returns whether its value is the next stage. */
+    public boolean plans() {
+        return StagePlan.plans(command);
+    }
+
+    /** Returns whether it starts a child. */
+    public boolean isChild() {
+        return is(WorkflowFunctions.CHILD);
+    }
+
+    /** Returns whether it only lets time pass. */
+    public boolean isSleep() {
+        return is(WorkflowFunctions.VALUE)
+                && args.isEmpty()
+                && events.isEmpty()
+                && command.compensation().isEmpty();
+    }
+
+    public boolean is(String function) {
+        return command.function().equals(function);
+    }
+
     /** Returns whether an argument refers to the result of a command. */
     public boolean refersTo(String other) {
+        return references().contains(other);
+    }
+
+    Set<String> references() {
         Set<String> names = new HashSet<>();
         Stream.concat(args.stream(), kwargs.values().stream())
                 .forEach(arg -> arg.references(reference -> names.add(reference.name())));
-        return names.contains(other);
+        return names;
     }
 
     public String name() {

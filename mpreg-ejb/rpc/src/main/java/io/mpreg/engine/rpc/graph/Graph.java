@@ -57,6 +57,9 @@ public record Graph(
     /** Returns the first of its fields for signals and conditions. Each needs a workflow. */
     public Optional<String> newerField() {
         for (CommandPlan plan : commands) {
+            if (plan.plans()) {
+                return Optional.of("resources");
+            }
             if (plan.isBuiltIn() || !plan.conditions().isEmpty()) {
                 return Optional.of(plan.isBuiltIn() ? "function" : "when");
             }
@@ -90,6 +93,17 @@ public record Graph(
                                         && other.pattern().equals(wait.pattern()))
                 .sorted(Comparator.comparingInt(other -> commands.get(other.command()).level()))
                 .toList();
+    }
+
+    /** Returns the planning step that ends its last stage. */
+    public Optional<CommandPlan> planningStep() {
+        return commands.isEmpty()
+                ? Optional.empty()
+                : Optional.of(commands.getLast()).filter(CommandPlan::plans);
+    }
+
+    public boolean hasChildren() {
+        return isSaga() && commands.stream().anyMatch(CommandPlan::isChild);
     }
 
     /** Returns whether a failure or a cancellation has anything to undo. */

@@ -7,12 +7,14 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.name.NameCharacters;
 import io.mpreg.wire.name.VersionConstraint;
 import io.mpreg.wire.rpc.FlowFields;
+import io.mpreg.wire.rpc.StagePlan;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -51,6 +53,12 @@ public final class GraphBuilder {
 
     /** Builds the graph of the commands, or refuses them. */
     public static Graph of(RpcSettings settings, RpcRequest request, ClientContext caller) {
+        return of(settings, request, caller, List.of());
+    }
+
+    /** Does the same for the child of some workflows. */
+    static Graph of(
+            RpcSettings settings, RpcRequest request, ClientContext caller, List<String> lineage) {
         List<Command> commands = request.commands();
         if (commands.size() > settings.maxCommands()) {
             throw MpregException.of(
@@ -66,6 +74,7 @@ public final class GraphBuilder {
         graph.events().stream()
                 .filter(event -> !event.isSignal())
                 .forEach(event -> caller.permissions().authorizeSubscription(event.pattern()));
+        StageRules.checkRequest(settings, request, graph, caller, lineage);
         return graph;
     }
 
@@ -94,6 +103,7 @@ public final class GraphBuilder {
         for (int i = 0; i < commands.size(); i++) {
             link(i);
         }
+        linkStages();
         int[] levels = levels();
         List<CommandPlan> plans = new ArrayList<>(commands.size());
         List<List<Integer>> byLevel = new ArrayList<>();
@@ -201,7 +211,12 @@ public final class GraphBuilder {
         TemplateParser templates = new TemplateParser(caller, absentIsNull, referred);
         List<Template> positional = new ArrayList<>(command.args().size());
         for (int i = 0; i < command.args().size(); i++) {
-            positional.add(templates.of(command.name(), "args[" + i + "]", command.args().get(i)));
+            Template argument =
+                    templates.of(command.name(), "args[" + i + "]", command.args().get(i));
+            positional.add(
+                    command.function().equals(WorkflowFunctions.EITHER)
+                            ? path(command.name(), "args[" + i + "]", argument)
+                            : argument);
         }
         args.add(positional);
         Map<String, Template> named = new LinkedHashMap<>();
@@ -212,6 +227,16 @@ public final class GraphBuilder {
                                         name,
                                         templates.of(command.name(), "kwargs." + name, value)));
         kwargs.add(named);
+    }
+
+    /* The paths are names and no references, because a node of 0.5.0 would skip the step with them. */
+    private static Template path(String command, String place, Template name) {
+        return new Template.Reference(
+                name.text()
+                        .orElseThrow(
+                                () -> badGraph(command, place, "it must be the name of a step")),
+                ValuePath.WHOLE,
+                place);
     }
 
     /** Adds the event that an argument refers to and returns its generated name. */
@@ -286,6 +311,31 @@ public final class GraphBuilder {
                             : "it refers to '" + target + "', which several commands wait for");
         }
         waits.get(index).add(elsewhere.get(0).index());
+    }
+
+    /** Lets the step that ends a stage follow all others of it, and precede all of the next. */
+    private void linkStages() {
+        int first = 0;
+        for (int i = 0; i < commands.size(); i++) {
+            if (first > 0 && needs.get(i).ceiling(first - 1) == null) {
+                addEdge(first - 1, i);
+            }
+            if (StagePlan.plans(commands.get(i))
+                    || commands.get(i).function().equals(WorkflowFunctions.AWAIT_PARENT)) {
+                for (int earlier = first; earlier < i; earlier++) {
+                    int last = i;
+                    if (dependants.get(earlier).stream().noneMatch(next -> next <= last)) {
+                        addEdge(earlier, i);
+                    }
+                }
+                first = i + 1;
+            }
+        }
+    }
+
+    private void addEdge(int from, int to) {
+        needs.get(to).add(from);
+        dependants.get(from).add(to);
     }
 
     private int[] levels() {
@@ -373,7 +423,7 @@ public final class GraphBuilder {
                 command.functionId(),
                 VersionConstraint.parse(
                         "commands[" + command.name() + "].version", command.version()),
-                command.resources(),
+                StagePlan.providerResources(command),
                 command.targetCluster());
     }
 }

@@ -2,10 +2,12 @@ package io.mpreg.engine.rpc.graph;
 
 import io.mpreg.api.Payload;
 import io.mpreg.wire.Payloads;
+import io.mpreg.wire.json.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** An argument whose references are not yet resolved. */
@@ -34,6 +36,15 @@ public sealed interface Template {
     /** Returns the resolved argument as a part of a larger tree. */
     default Object leaf(Scope scope) throws Unresolvable {
         return Payloads.toFrame(fill(scope));
+    }
+
+    /** Returns its text, if it is a constant JSON string. */
+    default Optional<String> text() {
+        return this instanceof Constant(Payload payload)
+                        && payload.isJson()
+                        && Json.parse(payload.bytes()) instanceof String text
+                ? Optional.of(text)
+                : Optional.empty();
     }
 
     /** Returns the approximate heap size of the constant parts in bytes. */

@@ -4,11 +4,13 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.workflow.StopCause;
+import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 
 /**
  * A stored step in the course of a request. The state of a request is its facts, in their order.
@@ -159,6 +161,8 @@ public sealed interface Fact {
         TRIES("it has no try left; mend the cause and retry it, or give a verdict"),
         CRASHES(
                 "its server was lost in several tries, so it is not called any more; mend the cause and retry it, or give a verdict"),
+        LOOP(
+                "if the loop is meant, retry it to allow as many stages again, and let it sleep for a second now and then; otherwise cancel it"),
         ARGUMENTS("its arguments cannot be made; edit them, or give a verdict"),
         VERDICT(
                 "it may have had its effect and cannot be undone, so it is not called again; find out, and give a verdict");
@@ -286,11 +290,38 @@ public sealed interface Fact {
     }
 
     /**
+     * The beginning of a later stage, in place of the outcome of its planning step. Its record
+     * carries the plan.
+     *
+     * @param withoutWait the number of stages in a row before it that have not waited
+     * @param round present if it begins a round, so that earlier facts are obsolete
+     */
+    record Stage(int number, Outcome planned, int withoutWait, Optional<Past> round)
+            implements Fact {}
+
+    /**
+     * All that a round keeps of the rounds before it.
+     *
+     * @param number that of the new round
+     * @param earliest the time from which a lost node may have run it
+     * @param progress the measure by which copies of the workflow are compared
+     * @param signals a {@link Round#signalMark} for each of the latest signals
+     */
+    record Past(
+            int number,
+            long earliest,
+            long progress,
+            List<String> signals,
+            List<WorkflowStages.Summary> trail) {}
+
+    /**
      * The end of a request, which outlives its other records. It carries the result.
      *
      * @param functions the called functions, with blanks between them; empty if they are too many
      * @param announcement the id of the message for {@code onEnd}
      * @param keepResult whether the result lasts as long as the id
+     * @param stages present if it has had a planning step, a parent or children
+     * @param signals the marks of the latest signals of its earlier rounds
      */
     record End(
             long at,
@@ -304,7 +335,9 @@ public sealed interface Fact {
             List<WorkflowStatus.Step> steps,
             Optional<StopCause> cause,
             boolean keepResult,
-            Optional<String> kind)
+            Optional<String> kind,
+            Optional<WorkflowStages> stages,
+            List<String> signals)
             implements Fact {
 
         /**
@@ -328,7 +361,9 @@ public sealed interface Fact {
                     steps,
                     cause,
                     keepResult,
-                    kind);
+                    kind,
+                    stages,
+                    signals);
         }
     }
 
@@ -343,6 +378,37 @@ public sealed interface Fact {
      * time. It is no part of its history.
      */
     record Shift(long at, long millis) implements Fact {}
+
+    /** Returns a fact with other indexes of calls. */
+    static Fact renumbered(Fact fact, IntUnaryOperator index) {
+        return switch (fact) {
+            case Outcome one ->
+                    new Outcome(
+                            index.applyAsInt(one.call),
+                            one.at,
+                            one.status,
+                            one.error,
+                            one.skippedBecause,
+                            one.effect,
+                            one.decided,
+                            one.tries,
+                            one.verdict,
+                            one.doubt);
+            case Pause one ->
+                    new Pause(
+                            index.applyAsInt(one.call),
+                            one.until,
+                            one.obstacle,
+                            one.doubt,
+                            one.error,
+                            one.tries,
+                            one.vanished,
+                            one.hold);
+            case Start one -> new Start(index.applyAsInt(one.call), one.withdrawn, one.provider);
+            case Edit one -> new Edit(index.applyAsInt(one.call), one.at);
+            default -> fact;
+        };
+    }
 
     static CommandOutcome.Error shortened(CommandOutcome.Error error) {
         return error.message().length() <= MAX_MESSAGE

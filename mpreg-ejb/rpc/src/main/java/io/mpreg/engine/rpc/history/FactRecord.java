@@ -23,15 +23,19 @@ import org.jspecify.annotations.Nullable;
  * @param since the time of the request's submission, which tells it from an earlier one of its id
  * @param value the value; JSON null if the fact has none
  * @param starts the steps that start once the fact is stored
+ * @param stage the stage by whose graph its calls are numbered
  */
 public record FactRecord(
-        String requestId, long since, Fact fact, Payload value, List<Integer> starts) {
+        String requestId, long since, Fact fact, Payload value, List<Integer> starts, int stage) {
 
     /** The content type of the records. A request is plain JSON, as in the released versions. */
     private static final String CONTENT_TYPE = "application/vnd.mpreg.fact.1";
 
     private static final Form<Fact.Tries> TRIES =
             Form.builder(Fact.Tries.class).with(CommandOutcome.Usage.class, RpcForms.USAGE).build();
+
+    private static final Form<Fact.Outcome> OUTCOME =
+            Form.builder(Fact.Outcome.class).with(Fact.Tries.class, TRIES).build();
 
     private record Kind<F extends Fact>(String name, Class<F> type, Form<F> form) {
         Object json(Fact fact) {
@@ -41,10 +45,7 @@ public record FactRecord(
 
     private static final List<Kind<?>> KINDS =
             List.of(
-                    new Kind<>(
-                            "outcome",
-                            Fact.Outcome.class,
-                            Form.builder(Fact.Outcome.class).with(Fact.Tries.class, TRIES).build()),
+                    new Kind<>("outcome", Fact.Outcome.class, OUTCOME),
                     new Kind<>(
                             "pause",
                             Fact.Pause.class,
@@ -63,11 +64,20 @@ public record FactRecord(
                     new Kind<>("departure", Fact.Departure.class, Form.of(Fact.Departure.class)),
                     new Kind<>("receipt", Fact.Receipt.class, Form.of(Fact.Receipt.class)),
                     new Kind<>("shift", Fact.Shift.class, Form.of(Fact.Shift.class)),
-                    new Kind<>("end", Fact.End.class, Form.of(Fact.End.class)));
+                    new Kind<>(
+                            "stage",
+                            Fact.Stage.class,
+                            Form.builder(Fact.Stage.class)
+                                    .with(Fact.Outcome.class, OUTCOME)
+                                    .build()),
+                    new Kind<>(
+                            "end",
+                            Fact.End.class,
+                            Form.builder(Fact.End.class).omitPreset("signals").build()));
 
     /** Creates a record with which no step starts. */
     public FactRecord(String requestId, long since, Fact fact, Payload value) {
-        this(requestId, since, fact, value, List.of());
+        this(requestId, since, fact, value, List.of(), 1);
     }
 
     /** Reads the starts in the record of a fact or a request. */
@@ -92,6 +102,9 @@ public record FactRecord(
         if (!starts.isEmpty()) {
             object.put("starts", starts);
         }
+        if (stage > 1) {
+            object.put("inStage", stage);
+        }
         byte[] head = Json.write(object);
         return new Payload(
                 CONTENT_TYPE,
@@ -115,7 +128,8 @@ public record FactRecord(
                         new Payload(
                                 object.text("contentType"),
                                 Arrays.copyOfRange(bytes, end, bytes.length)),
-                        startsIn(object));
+                        startsIn(object),
+                        object.integer("inStage", 1, 1));
             }
         }
         throw MpregException.of(

@@ -34,11 +34,11 @@ final class Frontier {
         graph.commands().forEach(one -> reached.set(one.index(), one.dependencies().isEmpty()));
     }
 
-    void ended(Fact.Outcome outcome) {
+    void ended(Fact.Outcome outcome, boolean canBeUndone) {
         int command = outcome.call();
         ended.set(command);
         reached.clear(command);
-        effective.set(command, outcome.effect() && graph.compensations().containsKey(command));
+        effective.set(command, outcome.effect() && canBeUndone);
         if (outcome.succeeded()) {
             for (int next : graph.commands().get(command).dependants()) {
                 if (--openDependencies[next] == 0 && !ended.get(next)) {

@@ -4,12 +4,16 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandStatus;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.graph.LazyJson;
 import io.mpreg.engine.rpc.graph.StepCondition;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.rpc.DeadSteps;
+import io.mpreg.wire.rpc.StagePlan;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,6 +38,10 @@ public final class History {
     /** The reference of a fact that has no record. */
     public static final long UNSTORED = 0;
 
+    /** The value of a child's step if the child has ended, and does not wait for its parent. */
+    public static final Payload ENDED_CHILD =
+            Payload.json(Json.write(WorkflowState.SUCCEEDED.name()));
+
     /** The heap for values; the others are read when they are needed. */
     private static final int CACHED_BYTES = 64 << 10;
 
@@ -44,6 +52,9 @@ public final class History {
     public record Arrived(Fact.Arrival fact, StoredValue value) {}
 
     public final Graph graph;
+    public final Round round;
+
+    /** The beginning of its round. */
     public final long since;
 
     /** Whether only a refusal, a cancellation, a deadline or an expired wait ends it early. */
@@ -84,6 +95,19 @@ public final class History {
     /** The open commands of which a wait has ended by its time. */
     private final BitSet expired = new BitSet();
 
+    /** The children that have ended for good, so that their steps cannot be undone. */
+    private final BitSet endedChildren = new BitSet();
+
+    private final Optional<Parent> parent;
+
+    /** The value of the planning step that ends the graph. */
+    private @Nullable StoredValue plan;
+
+    private boolean planIsEmpty;
+
+    /** The number of steps that have to succeed before a {@code repeat} makes the round final. */
+    private int untilSettled;
+
     private Fact.@Nullable Stop stop;
     private Fact.@Nullable Outcome firstFailure;
     private int open;
@@ -97,10 +121,16 @@ public final class History {
      * @param reader reads the value of a record
      */
     public History(
-            Graph graph, StoredCall request, boolean lateValues, LongFunction<Payload> reader) {
+            Graph graph,
+            Round round,
+            StoredCall request,
+            boolean lateValues,
+            LongFunction<Payload> reader) {
         this.lateValues = lateValues;
         this.graph = graph;
-        this.since = request.since();
+        this.round = round;
+        this.since = round.begunAt();
+        this.parent = request.parent();
         // A node of 0.4.0 that has stored the option has also begun the workflow by its own rules.
         this.onPurpose = request.undoesOnPurpose() && request.starts().isPresent();
         this.starts = new StoredStarts(request.starts());
@@ -116,15 +146,62 @@ public final class History {
         frontier = new Frontier(graph);
         plans = new ArrayList<>(graph.commands());
         plans.addAll(graph.compensations().values());
+        untilSettled =
+                graph.planningStep().filter(step -> StagePlan.repeats(step.command())).isPresent()
+                        ? (int) graph.commands().stream().filter(this::precedesSettling).count()
+                        : Integer.MAX_VALUE;
+    }
+
+    private boolean precedesSettling(CommandPlan step) {
+        return !step.isSleep() && step.index() < graph.commands().size() - 1;
     }
 
     /** Adds a fact with its starts, and returns the record that it replaces. */
     public long add(FactRecord record, long ref) {
-        long replaced = add(record.fact(), ref, record.value());
+        long replaced =
+                record.stage() == round.present().number()
+                        ? add(record.fact(), ref, record.value())
+                        : addEarlier(record, ref);
         for (int step : record.starts()) {
             starts.set(step, outcomes[step] == null);
         }
         return replaced;
+    }
+
+    /* The indexes of compensations follow those of the steps, so each stage has moved them. */
+    private long addEarlier(FactRecord record, long ref) {
+        int steps = round.stage(record.stage()).map(Round.Part::to).orElse(0);
+        if (record.fact() instanceof Fact.Stop decision) {
+            stop(
+                    steps > 0
+                            ? decision
+                            : new Fact.Stop(
+                                    decision.at(),
+                                    Optional.empty(),
+                                    decision.error(),
+                                    List.of(),
+                                    List.of()),
+                    steps);
+            return UNSTORED;
+        }
+        int added = graph.commands().size() - steps;
+        return add(
+                Fact.renumbered(record.fact(), call -> call < steps ? call : call + added),
+                ref,
+                record.value());
+    }
+
+    /** Ends the open steps below an index, but for those that the stop leaves to be settled. */
+    private void stop(Fact.Stop decision, int steps) {
+        if (stop == null) {
+            stop = decision;
+            for (int call = 0; call < steps; call++) {
+                if (outcomes[call] == null && !decision.unsettled().contains(call)) {
+                    end(stopped(call, decision, decision.at()));
+                }
+            }
+            paused.stream().filter(step -> onPurpose || !isUndoable(step)).forEach(overtaken::set);
+        }
     }
 
     /**
@@ -151,7 +228,7 @@ public final class History {
             return replaced;
         }
         if (fact instanceof Fact.Outcome outcome && outcomes[outcome.call()] == null) {
-            values[outcome.call()] = keep(ref, value);
+            keepValue(outcome, ref, value);
             end(outcome);
             if (!outcome.succeeded() && isCommand(outcome.call())) {
                 firstFailure = firstFailure == null ? outcome : firstFailure;
@@ -170,10 +247,10 @@ public final class History {
                 }
             }
             latest = Math.max(latest, end.at());
-        } else if (fact instanceof Fact.Stop decision && stop == null) {
-            stop = decision;
-            endOpenCommands(decision);
-            paused.stream().filter(step -> onPurpose || !isUndoable(step)).forEach(overtaken::set);
+        } else if (fact instanceof Fact.Stop decision) {
+            stop(decision, graph.commands().size());
+        } else if (fact instanceof Fact.Stage stage && stage.round().isEmpty()) {
+            add(stage.planned(), UNSTORED, Payload.NULL);
         } else if (fact instanceof Fact.OtherEnd other) {
             otherEnds.putIfAbsent(other.workflow(), other.state());
         } else if (fact instanceof Fact.Gap gap) {
@@ -182,6 +259,19 @@ public final class History {
             starts.excuse();
         }
         return UNSTORED;
+    }
+
+    /* A plan has the arguments of steps, which not every reader of values may see. */
+    private void keepValue(Fact.Outcome outcome, long ref, Payload value) {
+        CommandPlan call = plan(outcome.call());
+        values[call.index()] = call.plans() ? keep(UNSTORED, Payload.NULL) : keep(ref, value);
+        if (call.plans() && outcome.succeeded() && call.index() == graph.commands().size() - 1) {
+            plan = keep(ref, value);
+            planIsEmpty = StagePlan.isEnd(value);
+        }
+        if (call.isChild() && value.equals(ENDED_CHILD)) {
+            endedChildren.set(call.index());
+        }
     }
 
     private StoredValue keep(long ref, Payload value) {
@@ -200,7 +290,8 @@ public final class History {
         if (!isCommand(outcome.call())) {
             frontier.undone(graph.commandOf(plan(outcome.call())).index());
         } else {
-            frontier.ended(outcome);
+            frontier.ended(outcome, undoOf(outcome.call()) != null);
+            untilSettled -= outcome.succeeded() && precedesSettling(plan(outcome.call())) ? 1 : 0;
             open--;
             succeeded += outcome.succeeded() ? 1 : 0;
             graph.commands().get(outcome.call()).events().forEach(event -> waiting[event]--);
@@ -216,14 +307,6 @@ public final class History {
             if (outcomes[next] == null) {
                 end(Fact.Outcome.of(next, failed.at(), skipped, Fact.Tries.NONE));
                 pending.addAll(graph.commands().get(next).dependants());
-            }
-        }
-    }
-
-    private void endOpenCommands(Fact.Stop decision) {
-        for (int call = 0; call < graph.commands().size(); call++) {
-            if (outcomes[call] == null && !decision.unsettled().contains(call)) {
-                end(stopped(call, decision, decision.at()));
             }
         }
     }
@@ -342,7 +425,68 @@ public final class History {
 
     /** Returns whether the workflow has stopped, and not succeeded all the same. */
     public boolean isUndone() {
-        return stop != null && !(onPurpose && succeeded == graph.commands().size());
+        return stop != null
+                && !(onPurpose && succeeded == graph.commands().size() && !hasPlannedMore());
+    }
+
+    /**
+     * Returns whether only sleeps are left before a {@code repeat}, so that the steps are final.
+     */
+    public boolean isSettled() {
+        return untilSettled == 0;
+    }
+
+    /** Returns whether a stop would have anything to undo. */
+    public boolean undoes() {
+        return graph.isSaga() && !isSettled();
+    }
+
+    private @Nullable CommandPlan undoOf(int step) {
+        return isSettled() || endedChildren.get(step) ? null : graph.compensations().get(step);
+    }
+
+    /** Returns the round of the rows and children that a step leaves; 0 without stages. */
+    public int roundOf(CommandPlan step) {
+        return round.isStaged() ? round.number() + (StagePlan.repeats(step.command()) ? 1 : 0) : 0;
+    }
+
+    /** Returns the first round that is not final; 0 without stages. */
+    public int openRound() {
+        return round.isStaged() ? round.number() + (isSettled() ? 1 : 0) : 0;
+    }
+
+    /**
+     * Returns whether its planning step has returned anything but the end. A child that can be
+     * undone has still to wait for its parent.
+     */
+    public boolean hasPlannedMore() {
+        return plan != null && (!planIsEmpty || (parent.isPresent() && undoes()));
+    }
+
+    /** Returns the value of a planning step that {@linkplain #hasPlannedMore has planned more}. */
+    public Payload planned() {
+        return read(Objects.requireNonNull(plan));
+    }
+
+    /** Returns whether a further stage can come, unless the workflow stops. */
+    public boolean expectsStage() {
+        return hasPlannedMore()
+                || graph.planningStep().filter(step -> outcomes[step.index()] == null).isPresent();
+    }
+
+    /** Returns the parent of a child whose steps are done, and which only that parent can stop. */
+    public Optional<Parent> awaitedParent() {
+        int last = graph.commands().size() - 1;
+        return parent.filter(
+                any ->
+                        stop == null
+                                && succeeded == last
+                                && open == 1
+                                && plan(last).is(WorkflowFunctions.AWAIT_PARENT));
+    }
+
+    public Optional<Parent> parent() {
+        return parent;
     }
 
     /** Returns the steps whose effects no compensation has undone or will undo. */
@@ -352,7 +496,7 @@ public final class History {
 
     private boolean staysDone(CommandPlan step) {
         Fact.Outcome outcome = outcomes[step.index()];
-        CommandPlan undo = graph.compensations().get(step.index());
+        CommandPlan undo = undoOf(step.index());
         Fact.Outcome undone = undo == null ? null : outcomes[undo.index()];
         return outcome != null
                 && outcome.effect()
@@ -429,7 +573,7 @@ public final class History {
 
     /** Returns whether a command has had an effect that is still to be undone. */
     public boolean needsUndoing(int command) {
-        CommandPlan undo = graph.compensations().get(command);
+        CommandPlan undo = undoOf(command);
         Fact.Outcome outcome = outcomes[command];
         return isUndone()
                 && undo != null
@@ -440,7 +584,7 @@ public final class History {
 
     /** Returns the compensations whose turn it is: all dependants have ended, and are undone. */
     public List<CommandPlan> dueCompensations() {
-        if (!isUndone() || !graph.isSaga() || (onPurpose && open > 0)) {
+        if (!isUndone() || !undoes() || (onPurpose && open > 0)) {
             return List.of();
         }
         List<CommandPlan> due = new ArrayList<>(1);
@@ -502,7 +646,9 @@ public final class History {
             }
         }
         for (int other : command.dependencies()) {
-            if (isOmitted(other) && command.refersTo(plan(other).name())) {
+            if (isOmitted(other)
+                    && !DeadSteps.takesSkipped(command.command())
+                    && command.refersTo(plan(other).name())) {
                 return Optional.of(plan(other).name());
             }
         }
@@ -513,10 +659,13 @@ public final class History {
         return Objects.requireNonNull(outcomes[command]).isOmitted();
     }
 
-    /* An operator has given up a compensation, or skipped a step that may have had its effect. */
+    /* An operator has given up a compensation, or skipped a step that may have had its effect, here or in a child. */
     private boolean leavesEffect(Fact.Outcome end) {
         if (!isCommand(end.call())) {
             return !end.succeeded();
+        }
+        if (plan(end.call()).isChild() && end.doubt()) {
+            return true;
         }
         Fact.Pause pause = pauses[end.call()];
         return end.decided()
@@ -532,7 +681,10 @@ public final class History {
     }
 
     public boolean isComplete() {
-        return open == 0 && !mustStop() && dueCompensations().isEmpty();
+        return open == 0
+                && !mustStop()
+                && dueCompensations().isEmpty()
+                && (stop != null || !hasPlannedMore());
     }
 
     /** Returns the state of a complete request. */
@@ -546,6 +698,6 @@ public final class History {
         if (stop.isCancellation()) {
             return WorkflowState.CANCELLED;
         }
-        return graph.isSaga() ? WorkflowState.COMPENSATED : WorkflowState.FAILED;
+        return undoes() ? WorkflowState.COMPENSATED : WorkflowState.FAILED;
     }
 }

@@ -13,12 +13,15 @@ import java.util.function.IntPredicate;
  */
 public record ReadySteps(History history, Waits waits) {
 
-    /** Returns the steps that wait for nothing but the submission. */
-    public static List<CommandPlan> first(Graph graph) {
+    /**
+     * Returns the steps from an index on that wait for nothing but the beginning of their stage.
+     */
+    public static List<CommandPlan> first(Graph graph, int from) {
         return graph.commands().stream()
+                .skip(from)
                 .filter(
                         step ->
-                                step.dependencies().isEmpty()
+                                step.dependencies().stream().allMatch(other -> other < from)
                                         && step.events().isEmpty()
                                         && step.command().delay().isZero()
                                         && step.command().notBefore().isEmpty())

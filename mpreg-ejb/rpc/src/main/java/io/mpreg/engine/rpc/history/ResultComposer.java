@@ -8,6 +8,7 @@ import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.rpc.graph.CommandPlan;
@@ -46,11 +47,13 @@ public final class ResultComposer {
     private static final String UNKNOWN_NODE = "unknown";
 
     private final StoredCall stored;
+    private final Origin origin;
     private final ValueCodec codec;
     private final History history;
     private final Graph graph;
 
-    public ResultComposer(StoredCall stored, History history, ValueCodec codec) {
+    public ResultComposer(StoredCall stored, Origin origin, History history, ValueCodec codec) {
+        this.origin = origin;
         this.stored = stored;
         this.history = history;
         this.graph = history.graph;
@@ -64,6 +67,10 @@ public final class ResultComposer {
      */
     public Composed compose(WorkflowView view, Optional<Ulid> announcement, long now, long limit) {
         List<WorkflowStatus.Step> steps = view.finalSteps(now);
+        Optional<WorkflowStages> stages =
+                history.round.isStaged() || stored.parent().isPresent() || graph.hasChildren()
+                        ? Optional.of(view.stages())
+                        : Optional.empty();
         Function<List<WorkflowStatus.Step>, Fact.End> endOf =
                 shown ->
                         new Fact.End(
@@ -71,14 +78,16 @@ public final class ResultComposer {
                                 history.finalState(),
                                 stored.digest(),
                                 stored.caller().owner(),
-                                stored.functions(),
+                                origin.functions(),
                                 stored.correlationId(),
                                 view.reason(),
                                 announcement.map(Ulid::toString),
                                 shown,
                                 view.cause(),
                                 stored.keepsResult(),
-                                stored.request().kind());
+                                stored.request().kind(),
+                                stages,
+                                history.round.past().signals());
         // The details of the steps give way before any value.
         Composed composed = compose(endOf.apply(steps), limit);
         for (long room = limit;

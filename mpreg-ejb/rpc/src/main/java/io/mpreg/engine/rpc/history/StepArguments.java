@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.history;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.rpc.graph.CallArguments;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,9 @@ public record StepArguments(History history, Waits waits, Gate gate) {
     /** Resolves the references of a call whose turn has come. */
     public CallArguments of(CommandPlan plan) {
         plan.conditions().forEach(condition -> requireValue(plan, condition.on()));
+        if (plan.is(WorkflowFunctions.EITHER)) {
+            return new CallArguments(List.of(firstThatRan(plan)), Map.of());
+        }
         Map<String, LazyJson> values = new HashMap<>();
         try {
             return CallArguments.of(
@@ -46,6 +51,23 @@ public record StepArguments(History history, Waits waits, Gate gate) {
         } catch (Template.Unresolvable e) {
             throw unresolvable(plan, e.getMessage());
         }
+    }
+
+    private Payload firstThatRan(CommandPlan either) {
+        List<String> paths = new ArrayList<>();
+        either.args().forEach(path -> path.references(step -> paths.add(step.name())));
+        for (String path : paths) {
+            Fact.Outcome outcome =
+                    history.outcome(Objects.requireNonNull(history.graph.indexes().get(path)));
+            if (!Objects.requireNonNull(outcome).isOmitted()) {
+                return value(either, path);
+            }
+        }
+        throw unresolvable(
+                either,
+                "none of the steps "
+                        + paths
+                        + " has run, because their conditions leave this case out");
     }
 
     /** Returns the positional arguments of the paused calls, as far as they can be made. */

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param run the id of its start, by which providers key the rows of its steps
  * @param starts the steps that start once it is stored; empty if it was stored in the format of
  *     0.4.0
+ * @param parent present for a child
  */
 public record StoredCall(
         RpcRequest request,
@@ -57,9 +59,11 @@ public record StoredCall(
         boolean oneEventEach,
         Optional<String> listener,
         String run,
-        Optional<List<Integer>> starts) {
+        Optional<List<Integer>> starts,
+        Optional<Parent> parent) {
 
     private static final int MAX_FUNCTIONS_LENGTH = 1024;
+    private static final int RUN_LENGTH = 32;
 
     private static final Form<ResultPublication> PUBLICATION =
             Form.builder(ResultPublication.class)
@@ -125,7 +129,8 @@ public record StoredCall(
                 object.flag(WorkflowOptions.ONE_EVENT_EACH),
                 object.optionalText("listener"),
                 object.optionalText("run").orElseGet(() -> derivedRun(object)),
-                object.has("starts") ? Optional.of(FactRecord.startsIn(object)) : Optional.empty());
+                object.has("starts") ? Optional.of(FactRecord.startsIn(object)) : Optional.empty(),
+                object.optionalObject("parent").map(Parent.FORM::read));
     }
 
     /* Providers have rows with this id, so its parts must stay the same in moves, backups and releases. */
@@ -143,6 +148,11 @@ public record StoredCall(
 
     /** Returns the names of its functions, with blanks between them; empty if they are too long. */
     public String functions() {
+        return functionsOf(request);
+    }
+
+    /** Does the same for any request. */
+    public static String functionsOf(RpcRequest request) {
         String all =
                 request.commands().stream()
                         .map(Command::function)
@@ -177,7 +187,70 @@ public record StoredCall(
                 oneEventEach,
                 listener,
                 run,
-                Optional.of(steps));
+                Optional.of(steps),
+                parent);
+    }
+
+    /** Returns the view of this request in a later stage. Its payload stays that of the first. */
+    public StoredCall withSteps(List<Command> steps, boolean firstRound) {
+        return new StoredCall(
+                withCommands(request, steps),
+                caller,
+                since,
+                moment,
+                digest,
+                publication,
+                payload,
+                oneEventEach,
+                listener,
+                run,
+                firstRound ? starts : Optional.of(List.of()),
+                parent);
+    }
+
+    /** Returns a request with other commands. */
+    public static RpcRequest withCommands(RpcRequest all, List<Command> commands) {
+        return new RpcRequest(
+                commands,
+                all.requestId(),
+                all.correlationId(),
+                all.timeout(),
+                all.intermediate(),
+                all.summary(),
+                all.progress(),
+                all.delivery(),
+                all.cacheable(),
+                all.priority(),
+                all.deadline(),
+                all.transactions(),
+                all.progressOptions(),
+                all.headers(),
+                all.onEnd(),
+                all.kind());
+    }
+
+    /**
+     * Returns this request as a child.
+     *
+     * @param mark a digest of the parent's step, so that any other start of its id is a conflict
+     */
+    public StoredCall asChild(Parent of, String mark) {
+        return with(
+                Map.of(
+                        "parent",
+                        Parent.FORM.json(of),
+                        "digest",
+                        mark,
+                        "run",
+                        mark.substring(0, RUN_LENGTH)));
+    }
+
+    /** Returns its id, that of its parent, and so on. */
+    public List<String> lineage() {
+        return Stream.concat(
+                        Stream.of(requestId()),
+                        parent.stream().flatMap(of -> of.lineage().stream()))
+                .toList();
     }
 
     public StoredCall withListener(String id) {

@@ -124,7 +124,27 @@ public final class Verdicts {
             TryEnd end,
             Optional<String> arguments,
             Duration timeout,
-            long now) {}
+            long now) {
+
+        /** Returns this try with another end. */
+        public Tried endingWith(CommandEnd other) {
+            return new Tried(
+                    plan,
+                    from,
+                    new TryEnd(
+                            other,
+                            end.node(),
+                            end.attempts(),
+                            end.durationMs(),
+                            end.lost(),
+                            end.vanished(),
+                            end.hops(),
+                            end.usage()),
+                    arguments,
+                    timeout,
+                    now);
+        }
+    }
 
     /**
      * Judges a try.
@@ -132,16 +152,13 @@ public final class Verdicts {
      * @param stopped whether the workflow starts no further step
      */
     public Verdict of(Tried whole, boolean stopped) {
-        Tried tried =
-                new Tried(
-                        whole.plan,
-                        whole.from,
-                        shortened(whole.end),
-                        whole.arguments,
-                        whole.timeout,
-                        whole.now);
+        Tried tried = shortened(whole);
         // One try may lose a provider, and end at the next.
-        StepState state = tried.end.lost() ? table.get(tried.from, Event.LOSS).to() : tried.from;
+        // A child may run from the first try of its step on.
+        StepState state =
+                tried.end.lost() || (tried.plan.isChild() && tried.from == StepState.OPEN)
+                        ? table.get(tried.from, Event.LOSS).to()
+                        : tried.from;
         Verdict verdict = apply(state, event(tried), tried, stopped);
         return tried.end.vanished().isPresent()
                         && verdict.fact instanceof Fact.Pause pause
@@ -414,23 +431,15 @@ public final class Verdicts {
                         new Fact.Tries(STUCK_FAILURES, 0, "", 0, 0, Optional.empty()));
     }
 
-    private TryEnd shortened(TryEnd tried) {
-        if (!(tried.end() instanceof CommandEnd.Failed failed)
-                || failed.message().length() <= maxMessage) {
-            return tried;
-        }
-        return new TryEnd(
-                new CommandEnd.Failed(
-                        failed.code(),
-                        failed.message().substring(0, maxMessage) + "...",
-                        failed.type()),
-                tried.node(),
-                tried.attempts(),
-                tried.durationMs(),
-                tried.lost(),
-                tried.vanished(),
-                tried.hops(),
-                tried.usage());
+    private Tried shortened(Tried tried) {
+        return tried.end.end() instanceof CommandEnd.Failed failed
+                        && failed.message().length() > maxMessage
+                ? tried.endingWith(
+                        new CommandEnd.Failed(
+                                failed.code(),
+                                failed.message().substring(0, maxMessage) + "...",
+                                failed.type()))
+                : tried;
     }
 
     /* Nobody needs the value of a compensation. */

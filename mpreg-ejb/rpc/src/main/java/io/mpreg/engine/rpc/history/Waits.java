@@ -249,7 +249,23 @@ public final class Waits {
 
     /** Returns the request's deadline; {@link #NEVER} if it has none. */
     public long deadline() {
-        return request.deadline().map(Waits::millis).orElse(NEVER);
+        return request.deadline()
+                .filter(any -> history.awaitedParent().isEmpty())
+                .map(Waits::millis)
+                .orElse(NEVER);
+    }
+
+    /**
+     * Returns whether a step that is reached has taken a signal, or has had to wait for some time.
+     */
+    public boolean hasWaited(CommandPlan step, long millis) {
+        Fact.Outcome outcome = history.outcome(step.index());
+        if (outcome != null && outcome.isOmitted()) {
+            return false;
+        }
+        long start = outcome != null && step.isBuiltIn() ? outcome.at() : startAt(step);
+        return start - reachedAt(step) >= millis
+                || step.events().stream().anyMatch(this::hasMessages);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.workflow.StopCause;
+import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.rpc.graph.CommandPlan;
@@ -67,7 +68,7 @@ public final class WorkflowView {
     }
 
     public static WorkflowState state(History history, boolean working) {
-        if (history.stop() != null && history.graph.isSaga()) {
+        if (history.stop() != null && history.undoes()) {
             return WorkflowState.COMPENSATING;
         }
         return working ? WorkflowState.RUNNING : WorkflowState.WAITING;
@@ -149,10 +150,27 @@ public final class WorkflowView {
     private Trouble troubleOf(int call) {
         Fact.Pause pause = Objects.requireNonNull(history.pause(call));
         Fact.Hold hold = history.hold(call);
+        if (hold == Fact.Hold.LOOP) {
+            return new Trouble(name(call) + " is held with " + text(pause.error()), hold.advice());
+        }
+        if (history.plan(call).isBuiltIn()) {
+            return new Trouble(
+                    name(call) + " keeps failing with " + text(pause.error()),
+                    builtInRemedy(history.plan(call)));
+        }
         return hold.needsOperator()
                 ? new Trouble(name(call) + " has failed with " + text(pause.error()), hold.advice())
                 : new Trouble(
                         name(call) + " keeps failing with " + text(pause.error()), remedy(pause));
+    }
+
+    /* The node's own steps take no edit and no verdict. */
+    private String builtInRemedy(CommandPlan call) {
+        return history.isCommand(call.index())
+                        && history.stop() == null
+                        && history.awaitedParent().isEmpty()
+                ? "mend the cause, skip the step, or cancel the workflow"
+                : "mend the cause, or skip the step";
     }
 
     private String remedy(Fact.Pause pause) {
@@ -248,6 +266,22 @@ public final class WorkflowView {
         return text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "..." : text;
     }
 
+    public WorkflowStages stages() {
+        Round round = history.round;
+        return new WorkflowStages(
+                round.trail(round.stages().size() - 1),
+                round.summary(round.present()),
+                history.parent().map(Parent::id),
+                history.graph.commands().stream()
+                        .filter(CommandPlan::isChild)
+                        .map(
+                                step ->
+                                        new WorkflowStages.Child(
+                                                step.name(),
+                                                step.args().getFirst().text().orElseThrow()))
+                        .toList());
+    }
+
     /** Describes the commands as far as they are stored. */
     public List<WorkflowStatus.Step> steps(long now) {
         return steps(now, hidden);
@@ -331,7 +365,9 @@ public final class WorkflowView {
                 call.stuck(),
                 call.error(),
                 call.dueAt(),
-                (pause != null && pause.doubt() && (outcome == null || outcome.decided()))
+                (pause != null
+                                && pause.doubt()
+                                && (outcome == null ? !onlyWaits(index) : outcome.decided()))
                         || (outcome != null && outcome.doubt()),
                 log,
                 running.map(Running::arguments).or(tries::arguments),

@@ -5,6 +5,9 @@ public record SignalAddress(String workflow, String name) {
     /** The name under which a cancellation is kept among the signals. No wait can have it. */
     public static final String CANCELLATION = "(cancel)";
 
+    /** The name of the signal with which a parent undoes its child. No wait can have it either. */
+    public static final String UNDO = "(undo)";
+
     /** Returns the address of a workflow's cancellation. */
     public static SignalAddress cancellationOf(String workflow) {
         return new SignalAddress(workflow, CANCELLATION);

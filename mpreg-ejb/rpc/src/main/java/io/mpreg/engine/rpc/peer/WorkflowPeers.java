@@ -1,12 +1,16 @@
 package io.mpreg.engine.rpc.peer;
 
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.cluster.spi.Belonging;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.provider.LateValues;
 import io.mpreg.engine.rpc.provider.StepQuery;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 
 /**
  * The providers and workflows of the whole cluster, as a workflow needs them.
@@ -62,4 +66,20 @@ public interface WorkflowPeers {
 
     /** Tells all nodes that a workflow has begun or ended. It may get lost. */
     void announce(String requestId);
+
+    /** Returns false while the cluster may have a node that cannot read the facts of stages. */
+    boolean runsStages();
+
+    /**
+     * Yields the position of a workflow; empty if it is unknown, or unless the cluster {@link
+     * #runsStages}.
+     */
+    CompletableFuture<Optional<WorkflowPosition>> position(String requestId, ClientContext by);
+
+    /** Yields the report on a workflow; empty if it is unknown. */
+    CompletableFuture<Optional<WorkflowReport>> report(String requestId, ClientContext by);
+
+    /** Stores a child, unless it is stored already. */
+    CompletableFuture<?> submitChild(
+            RpcRequest request, UnaryOperator<StoredCall> asChild, ClientContext by);
 }

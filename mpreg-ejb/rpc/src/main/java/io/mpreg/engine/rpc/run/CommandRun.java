@@ -12,6 +12,7 @@ import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.CallRights;
+import io.mpreg.engine.gate.FunctionOwner;
 import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.rpc.graph.CallArguments;
 import io.mpreg.engine.rpc.graph.CommandEnd;
@@ -198,11 +199,21 @@ final class CommandRun implements Attempt.Listener {
 
     /* A publisher needs no right to call the functions of its topic. */
     private boolean mayCall(Provider candidate) {
-        return CallRights.mayCall(
+        return (CallRights.mayCall(
+                                owner.caller.permissions(),
+                                plan.requirements().function(),
+                                candidate.privateTo())
+                        || owner.isTriggered())
+                && mayPlan(candidate);
+    }
+
+    private boolean mayPlan(Provider candidate) {
+        return !plan.plans()
+                || CallRights.mayPlan(
                         owner.caller.permissions(),
                         plan.requirements().function(),
-                        candidate.privateTo())
-                || owner.isTriggered();
+                        new FunctionOwner(
+                                candidate.ownerName(), "", !candidate.reach().cluster().isEmpty()));
     }
 
     private CommandEnd withoutProvider(Priority priority) {
@@ -215,10 +226,13 @@ final class CommandRun implements Attempt.Listener {
                     services.selector().noProviderMessage(plan.requirements(), priority));
         }
         MpregException denial =
-                CallRights.denyPrivate(
-                        owner.caller.permissions(),
-                        plan.requirements().function(),
-                        closed.get().privateTo());
+                !mayPlan(closed.get())
+                        ? CallRights.denyPlanning(
+                                owner.caller.permissions(), plan.requirements().function())
+                        : CallRights.denyPrivate(
+                                owner.caller.permissions(),
+                                plan.requirements().function(),
+                                closed.get().privateTo());
         return new CommandEnd.Failed(ErrorCode.FORBIDDEN, String.valueOf(denial.getMessage()));
     }
 

@@ -2,13 +2,11 @@ package io.mpreg.engine.rpc.run;
 
 import io.mpreg.api.Correlation;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.engine.rpc.graph.IdRules;
 import io.mpreg.engine.time.UlidSource;
-import io.mpreg.wire.name.SegmentEscape;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,9 +22,7 @@ import java.util.regex.Pattern;
 public record RequestIdentity(
         String requestId, String correlationId, String principal, boolean chosen) {
 
-    private static final int MAX_ID_LENGTH = 200;
     private static final int MAX_CORRELATION_LENGTH = 256;
-    private static final int MAX_ESCAPED_BYTES = 400;
     private static final Pattern GENERATED =
             Pattern.compile(MpregSystem.RPC.trackingPrefix() + "[0-9A-Z]{26}-(.+)");
 
@@ -38,15 +34,21 @@ public record RequestIdentity(
         Optional<String> correlation =
                 request.correlationId().isPresent()
                         ? request.correlationId()
-                                .map(id -> checked("correlationId", id, MAX_CORRELATION_LENGTH))
-                        : Correlation.current().filter(id -> isValid(id, MAX_CORRELATION_LENGTH));
+                                .map(
+                                        id ->
+                                                IdRules.checked(
+                                                        "correlationId",
+                                                        id,
+                                                        MAX_CORRELATION_LENGTH))
+                        : Correlation.current()
+                                .filter(id -> IdRules.isValid(id, MAX_CORRELATION_LENGTH));
         String fresh =
                 request.requestId().isPresent() && correlation.isPresent()
                         ? ""
                         : ulids.next().toString();
         return new RequestIdentity(
                 request.requestId()
-                        .map(id -> checkedAsSegment(checked("requestId", id, MAX_ID_LENGTH)))
+                        .map(IdRules::checkedRequestId)
                         .orElseGet(() -> MpregSystem.RPC.trackingPrefix() + fresh + suffix),
                 correlation.orElse(fresh),
                 principal,
@@ -75,32 +77,5 @@ public record RequestIdentity(
         } catch (IllegalArgumentException | MpregException chosen) {
             return 0;
         }
-    }
-
-    /** Checks that the escaped id fits into a topic. */
-    private static String checkedAsSegment(String id) {
-        int bytes = SegmentEscape.segment(id).getBytes(StandardCharsets.UTF_8).length;
-        if (bytes > MAX_ESCAPED_BYTES) {
-            throw MpregRequestException.field(
-                    "requestId",
-                    "it has "
-                            + bytes
-                            + " bytes as a segment of a topic, at most "
-                            + MAX_ESCAPED_BYTES
-                            + " are allowed");
-        }
-        return id;
-    }
-
-    private static boolean isValid(String id, int longest) {
-        return !id.isBlank() && id.length() <= longest;
-    }
-
-    private static String checked(String field, String id, int longest) {
-        if (!isValid(id, longest)) {
-            throw MpregRequestException.field(
-                    field, "it must have 1 to " + longest + " characters, has " + id.length());
-        }
-        return id;
     }
 }

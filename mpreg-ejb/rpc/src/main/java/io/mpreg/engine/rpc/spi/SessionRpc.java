@@ -8,9 +8,11 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.spi.FlowHost;
 import io.mpreg.api.workflow.DecisionTally;
 import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowReport;
+import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.wire.rpc.ArrivedRequests;
 import io.mpreg.wire.rpc.WorkflowForms;
@@ -20,7 +22,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The forms of RPC operations that sessions need. Most do not wait for other nodes. */
-public interface SessionRpc extends RpcClient, ArrivedRequests {
+public interface SessionRpc extends RpcClient, ArrivedRequests, FlowHost {
 
     /**
      * Registers a function; other nodes can call it once {@link #announced} completes.
@@ -70,6 +72,9 @@ public interface SessionRpc extends RpcClient, ArrivedRequests {
 
     /** Yields what {@link #report} returns. It may read storage. */
     CompletableFuture<Optional<WorkflowReport>> reportAsync(String requestId);
+
+    /** Works like {@link #stages} without blocking. */
+    CompletableFuture<Optional<WorkflowStages>> stagesAsync(String requestId);
 
     /** Returns a page of workflows. It blocks. */
     WorkflowOverview search(WorkflowForms.Search search);

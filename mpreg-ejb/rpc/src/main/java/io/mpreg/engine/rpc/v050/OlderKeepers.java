@@ -5,6 +5,7 @@ import io.mpreg.engine.cluster.ReleaseGate;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.graph.Graph;
+import io.mpreg.engine.rpc.graph.StageRules;
 import io.mpreg.wire.name.NameCharacters;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,12 +27,20 @@ public final class OlderKeepers {
 
     /** Refuses for the time being a workflow whose graph such a node could not build. */
     public static void requireReadable(ReleaseGate gate, Graph graph) {
+        if (StageRules.isUsedBy(graph)) {
+            requireStages(gate);
+        }
         if (graph.events().stream()
                 .filter(EventPlan::isSignal)
                 .map(wait -> wait.spec().pattern())
                 .anyMatch(name -> !NameCharacters.withoutMarks(name).equals(name))) {
             gate.require(ReleaseLevel.V0_6, "a signal with marks in its name");
         }
+    }
+
+    /** Refuses for the time being the steps that such a node lacks. */
+    public static void requireStages(ReleaseGate gate) {
+        gate.require(ReleaseLevel.V0_6, "a workflow with stages, children or either");
     }
 
     /** Returns whether the cluster may have such a node, which knows no question of 0.6.0. */

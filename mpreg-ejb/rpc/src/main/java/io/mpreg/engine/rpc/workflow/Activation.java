@@ -10,7 +10,6 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +38,17 @@ final class Activation implements SerialExecutor.Handler<Runnable>, WorkflowHost
             Alarms alarms,
             Consumer<WorkflowHandle> ended) {}
 
+    /** The source of the workflow. */
+    interface Loader {
+
+        /**
+         * Reads it.
+         *
+         * @param next the stage that this activation has just stored; null at first
+         */
+        Workflow load(WorkflowHost host, @Nullable LoadedCall next);
+    }
+
     private final SerialExecutor<Runnable> serial;
     private final Shared all;
     private final WorkflowStore store;
@@ -48,7 +58,11 @@ final class Activation implements SerialExecutor.Handler<Runnable>, WorkflowHost
     private int expected;
 
     private volatile boolean admitted;
-    private final Function<WorkflowHost, Workflow> loader;
+    private final Loader loader;
+
+    /** The heap that it has booked for its workflow. */
+    private long booked;
+
     private @Nullable Workflow workflow;
 
     /** The functions for which it has a turn. */
@@ -57,7 +71,7 @@ final class Activation implements SerialExecutor.Handler<Runnable>, WorkflowHost
     private boolean visits = true;
     private boolean over;
 
-    Activation(Shared all, WorkflowHandle resident, Function<WorkflowHost, Workflow> loader) {
+    Activation(Shared all, WorkflowHandle resident, Loader loader) {
         this.all = all;
         this.store = all.store;
         this.resident = resident;
@@ -112,11 +126,32 @@ final class Activation implements SerialExecutor.Handler<Runnable>, WorkflowHost
         if (resident.state.isFinal() || resident.moved) {
             return null;
         }
-        if (workflow == null) {
-            workflow = loader.apply(this);
-            store.services.memory().add(resident.size);
+        return workflow != null ? workflow : load(null);
+    }
+
+    private Workflow load(@Nullable LoadedCall next) {
+        Workflow loaded = loader.load(this, next);
+        workflow = loaded;
+        store.services.memory().release(booked);
+        booked = resident.size + loaded.planBytes();
+        store.services.memory().add(booked);
+        return loaded;
+    }
+
+    /**
+     * Replaces the workflow once it has stored its next stage. If that fails, the next turn reads
+     * it anew.
+     */
+    private void followStage() {
+        Workflow former = workflow;
+        if (former != null && !store.isClosed()) {
+            former.nextStage()
+                    .ifPresent(
+                            next -> {
+                                workflow = null;
+                                former.handOver(() -> load(next));
+                            });
         }
-        return workflow;
     }
 
     /** Takes over a turn to call a function. */
@@ -163,6 +198,7 @@ final class Activation implements SerialExecutor.Handler<Runnable>, WorkflowHost
 
         try {
             task.run();
+            followStage();
             Workflow open = store.isClosed() ? null : workflow();
             wakeAt = open == null ? Waits.NEVER : open.advance();
         } catch (RuntimeException e) {
@@ -205,9 +241,7 @@ final class Activation implements SerialExecutor.Handler<Runnable>, WorkflowHost
             all.ended.accept(resident);
             over = true;
         }
-        if (workflow != null) {
-            store.services.memory().release(resident.size);
-        }
+        store.services.memory().release(booked);
         endVisit();
     }
 }

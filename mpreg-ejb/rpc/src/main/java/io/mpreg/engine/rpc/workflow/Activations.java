@@ -62,7 +62,12 @@ final class Activations {
                 new Activation.Shared(store, new Turns(VISITORS), calls, alarms, this::deactivate);
         this.forWorkflows =
                 new Workflow.Shared(
-                        store, watches, endings, this::rouse, resident -> lineUp(resident, null));
+                        store,
+                        watches,
+                        endings,
+                        calls,
+                        this::rouse,
+                        resident -> lineUp(resident, null));
     }
 
     /**
@@ -71,6 +76,19 @@ final class Activations {
      * @param ifEnded the answer for a request that has its result, or was refused
      */
     <T> CompletableFuture<T> ask(
+            WorkflowHandle resident, Function<Workflow, CompletableFuture<T>> question, T ifEnded) {
+        return askAtOnce(resident, workflow -> workflow.inItsStage(question), ifEnded);
+    }
+
+    /** Reads something of a workflow, even while it changes its stage; empty if it has ended. */
+    <T> CompletableFuture<Optional<T>> read(WorkflowHandle resident, Function<Workflow, T> reader) {
+        return askAtOnce(
+                resident,
+                workflow -> CompletableFuture.completedFuture(Optional.of(reader.apply(workflow))),
+                Optional.empty());
+    }
+
+    private <T> CompletableFuture<T> askAtOnce(
             WorkflowHandle resident, Function<Workflow, CompletableFuture<T>> question, T ifEnded) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         PendingStore pending = resident.storing;
@@ -136,17 +154,28 @@ final class Activations {
                             resident,
                             idle ->
                                     new Activation(
-                                            forActivations, idle, host -> load(host, idle, fresh)));
+                                            forActivations,
+                                            idle,
+                                            (host, next) ->
+                                                    load(
+                                                            host,
+                                                            idle,
+                                                            next == null ? fresh : next,
+                                                            next != null)));
             resident.active = true;
             activation.expect();
         }
         activation.post(() -> task.accept(activation));
     }
 
-    private Workflow load(WorkflowHost host, WorkflowHandle resident, @Nullable LoadedCall fresh) {
-        LoadedCall call =
-                fresh != null ? fresh : LoadedCall.of(store.request(resident.ref), store.services);
-        History history = call.history(resident, store);
+    private Workflow load(
+            WorkflowHost host,
+            WorkflowHandle resident,
+            @Nullable LoadedCall known,
+            boolean continued) {
+        StoredCourse course = StoredCourse.read(resident, store, known);
+        LoadedCall call = course.call();
+        History history = course.history();
         if (!resident.resumed) {
             var unused = resume(resident, call, history);
         }
@@ -156,7 +185,8 @@ final class Activations {
                 resident,
                 call,
                 history,
-                new BuiltInSteps(store, resident, history, call.caller(), () -> hurry(resident)),
+                continued,
+                new BuiltInSteps(store, resident, history, call, () -> hurry(resident)),
                 new AwaitedEnds(
                         store.services,
                         resident,
@@ -215,8 +245,9 @@ final class Activations {
         resident.uncertainUntil = store.now();
         resident.resumed = false;
         try {
-            LoadedCall call = LoadedCall.of(store.request(resident.ref), store.services);
-            History history = call.history(resident, store);
+            StoredCourse course = StoredCourse.read(resident, store, null);
+            LoadedCall call = course.call();
+            History history = course.history();
             resident.uncertainUntil = store.now(resident);
             long quietUntil = new Waits(history, call.request()).quietUntil();
             if (quietUntil > store.now(resident)) {
@@ -248,6 +279,7 @@ final class Activations {
                         : Math.max(resident.uncertainUntil, history.latest());
         Waits waits = new Waits(history, call.request());
         resident.state = WorkflowView.state(history, false);
+        resident.moveTo(history, false);
         resident.cause = WorkflowView.cause(history, waits).orElse(null);
         return watches.begin(resident, watchesOf(resident, call, waits::isOpen));
     }

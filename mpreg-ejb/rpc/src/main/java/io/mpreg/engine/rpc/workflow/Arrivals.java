@@ -9,6 +9,7 @@ import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.graph.ValuePath;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.Round;
 import io.mpreg.engine.rpc.history.SignalShape;
 import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.peer.SentSignal;
@@ -122,7 +123,7 @@ final class Arrivals {
 
     /**
      * Gives a signal to the first open wait for it. Yields false if a condition has yet to decide
-     * which that is.
+     * which that is, or a later stage may have it.
      */
     CompletableFuture<Boolean> signal(SentSignal signal, boolean stopped, long now) {
         List<EventPlan> all =
@@ -137,7 +138,14 @@ final class Arrivals {
         if (named.stream().anyMatch(wait -> has(wait.index(), signal.key()))) {
             return Futures.forAll(pending, Pending::stored).thenApply(stored -> true);
         }
-        if (named.isEmpty()) {
+        if (history.round
+                .past()
+                .signals()
+                .contains(Round.signalMark(signal.name(), signal.key()))) {
+            return CompletableFuture.completedFuture(true);
+        }
+        boolean mayComeLater = !stopped && history.expectsStage();
+        if (named.isEmpty() && !mayComeLater) {
             throw signal.conflict(
                     "its signals are "
                             + all.stream().map(wait -> wait.spec().pattern()).distinct().toList());
@@ -150,6 +158,9 @@ final class Arrivals {
                                                 && !isFull(wait)
                                                 && !isOmitted(history.plan(wait.command())))
                         .toList();
+        if (open.isEmpty() && mayComeLater) {
+            return IGNORED;
+        }
         if (stopped || open.isEmpty()) {
             throw signal.conflict(
                     stopped ? "it has stopped" : "each wait for it has had one, or has ended");
@@ -160,6 +171,12 @@ final class Arrivals {
         return open.size() > 1 && !step.conditions().isEmpty() && !waits.isReached(step)
                 ? IGNORED
                 : store(new Fact.Arrival(first.index(), now, signal.key()), value);
+    }
+
+    /** Returns whether a wait for a signal is open. */
+    boolean awaitsSignals() {
+        return history.graph.events().stream()
+                .anyMatch(wait -> wait.isSignal() && waits.isOpen(wait.index()));
     }
 
     private boolean isOmitted(CommandPlan step) {

@@ -9,10 +9,13 @@ import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
+import io.mpreg.engine.rpc.graph.StageRules;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.peer.SentSignal;
 import io.mpreg.engine.rpc.peer.WorkflowPeers;
+import io.mpreg.engine.rpc.peer.WorkflowPosition;
 import io.mpreg.engine.rpc.run.OpenRequest;
+import io.mpreg.engine.rpc.run.TryEnd;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.SignalIds;
@@ -33,11 +36,21 @@ record BuiltInSteps(
         WorkflowStore store,
         WorkflowHandle resident,
         History history,
-        ClientContext author,
+        LoadedCall call,
         Runnable hurry) {
 
+    private ClientContext author() {
+        return call.caller();
+    }
+
     /** Makes one try. The future never fails. */
-    CompletableFuture<CommandEnd> run(CommandPlan step, List<Payload> args) {
+    CompletableFuture<TryEnd> run(CommandPlan step, List<Payload> args) {
+        return StageRules.isOfFamily(step.command().function())
+                ? Family.of(store, resident, call, history, step, hurry).run(args)
+                : runAlone(step, args).thenApply(end -> TryEnd.of(end, 1));
+    }
+
+    private CompletableFuture<CommandEnd> runAlone(CommandPlan step, List<Payload> args) {
         // The history belongs to the workflow's executor, which the rest may have left.
         Optional<WorkflowState> seen =
                 args.stream()
@@ -104,11 +117,15 @@ record BuiltInSteps(
     /* A workflow that has the id now comes before one that was seen earlier and has expired. */
     private CompletableFuture<CommandEnd> awaitEnd(
             WorkflowPeers peers, String id, Optional<WorkflowState> seen) {
-        if (id.equals(resident.id)) {
-            throw MpregRequestException.field("args[0]", "a workflow cannot wait for itself");
+        if (call.stored().lineage().contains(id)) {
+            throw MpregRequestException.field(
+                    "args[0]",
+                    id.equals(resident.id)
+                            ? "a workflow cannot wait for itself"
+                            : "a child cannot wait for its parent");
         }
         expect(id);
-        return peers.watch(id, author)
+        return peers.watch(id, author())
                 .thenApply(state -> state.or(() -> seen))
                 .thenCompose(
                         state -> {
@@ -121,15 +138,32 @@ record BuiltInSteps(
                             }
                             return state.get().isFinal()
                                     ? done(Payload.json(Json.write(state.get().name())))
-                                    : waiting();
+                                    : awaitRelative(peers, id);
                         });
+    }
+
+    /* A child whose steps are done ends only after its parent, so within its family that has to do. */
+    private CompletableFuture<CommandEnd> awaitRelative(WorkflowPeers peers, String id) {
+        if (call.stored().parent().isEmpty() && !call.graph().hasChildren()) {
+            return waiting();
+        }
+        return peers.position(id, author())
+                .thenCompose(
+                        position ->
+                                position.flatMap(WorkflowPosition::awaitedParent)
+                                                .filter(call.stored().lineage()::contains)
+                                                .isPresent()
+                                        ? done(
+                                                Payload.json(
+                                                        Json.write(WorkflowState.SUCCEEDED.name())))
+                                        : waiting());
     }
 
     private CompletableFuture<CommandEnd> deliver(WorkflowPeers peers, SentSignal signal) {
         expect(signal.requestId());
 
         return CompletableFuture.completedFuture(signal)
-                .thenCompose(one -> peers.deliver(one, author))
+                .thenCompose(one -> peers.deliver(one, author()))
                 .thenCompose(delivered -> delivered ? done(Payload.NULL) : keep(peers, signal))
                 .exceptionallyCompose(failure -> buryIfRefused(peers, signal, failure));
     }
@@ -138,7 +172,7 @@ record BuiltInSteps(
     private CompletableFuture<CommandEnd> cancel(WorkflowPeers peers, String id) {
         expect(id);
         SentSignal letter = SentSignal.cancellation(resident.id, id);
-        return peers.cancel(id, author)
+        return peers.cancel(id, author())
                 .thenCompose(found -> found ? done(Payload.NULL) : keepCancellation(peers, id))
                 .exceptionallyCompose(failure -> buryIfRefused(peers, letter, failure));
     }
@@ -153,7 +187,7 @@ record BuiltInSteps(
                         place ->
                                 place.isPresent()
                                         ? waiting()
-                                        : peers.cancel(id, author)
+                                        : peers.cancel(id, author())
                                                 .thenCompose(last -> done(Payload.NULL)),
                         store::onWorker);
     }
@@ -187,6 +221,27 @@ record BuiltInSteps(
                                                 + kept
                                                 + " (mpreg.rpc.durable-time)");
                             }
+                            return awaitStage(peers, signal, kept);
+                        });
+    }
+
+    /* A later stage may still take it, but a misspelt name looks the same. As an obstacle it raises the alert. */
+    private CompletableFuture<CommandEnd> awaitStage(
+            WorkflowPeers peers, SentSignal signal, Duration kept) {
+        return peers.position(signal.requestId(), store.services.own())
+                .thenCompose(
+                        position -> {
+                            if (position.filter(known -> known.round() > 0).isPresent()) {
+                                throw MpregException.of(
+                                        ErrorCode.UNAVAILABLE,
+                                        "no stage of workflow '"
+                                                + LogText.of(signal.requestId())
+                                                + "' has taken the signal '"
+                                                + signal.name()
+                                                + "' within "
+                                                + kept
+                                                + ", and it is kept until one does; check its name");
+                            }
                             return waiting();
                         });
     }
@@ -195,11 +250,11 @@ record BuiltInSteps(
         store.services.expectations().add(id, resident, hurry);
     }
 
-    private static CompletableFuture<CommandEnd> done(Payload value) {
+    static CompletableFuture<CommandEnd> done(Payload value) {
         return CompletableFuture.completedFuture(new CommandEnd.Succeeded(value));
     }
 
-    private static CompletableFuture<CommandEnd> waiting() {
+    static CompletableFuture<CommandEnd> waiting() {
         return CompletableFuture.completedFuture(
                 new CommandEnd.Failed(ErrorCode.LIMIT_REACHED, "it waits for another workflow"));
     }

@@ -19,6 +19,7 @@ import io.mpreg.engine.rpc.history.StepState;
 import io.mpreg.engine.rpc.history.Verdicts;
 import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.history.WorkflowView;
+import io.mpreg.engine.rpc.peer.WorkflowPeers;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
 import io.mpreg.engine.rpc.run.DrivenRequest;
 import io.mpreg.engine.rpc.run.RequestMemory;
@@ -198,7 +199,7 @@ final class Calls {
         if (plan.isBuiltIn()) {
             var unused =
                     builtIns.run(plan, arguments.args())
-                            .thenAccept(end -> serial.offer(() -> ended(plan, TryEnd.of(end, 1))));
+                            .thenAccept(end -> serial.offer(() -> ended(plan, end)));
         } else {
             whenAlone(plan, from, timeout, () -> invoke(plan, from, arguments, unprovided));
         }
@@ -251,6 +252,12 @@ final class Calls {
                             services.requests()
                                     .selector()
                                     .noProviderMessage(plan.requirements(), resident.priority)));
+        } else if (plan.plans() && !runsStages()) {
+            endUncalled(
+                    plan,
+                    new CommandEnd.Failed(
+                            ErrorCode.PROVIDER_UNREACHABLE,
+                            "a planning step waits until all nodes run release 0.6"));
         } else if (!store.records.isCurrent()) {
             endUncalled(
                     plan,
@@ -266,13 +273,18 @@ final class Calls {
         }
     }
 
+    /* A node of 0.5.0 may have stored the workflow, as it cannot tell a planning step. */
+    private boolean runsStages() {
+        return services.peers().thenApply(WorkflowPeers::runsStages).getNow(false);
+    }
+
     private void endUncalled(CommandPlan plan, CommandEnd end) {
         serial.offer(() -> ended(plan, TryEnd.of(end, history.tries(plan.index()).attempts())));
     }
 
     private StepTry terms(CommandPlan plan, StepState from) {
         if (from == StepState.INQUIRED) {
-            return StepTry.inquiry(call.stored().run());
+            return StepTry.inquiry(call.stored().run()).inRound(history.roundOf(plan));
         }
         return new StepTry(
                 call.stored().run(),
@@ -281,13 +293,17 @@ final class Calls {
                         ? List.of()
                         : RetryRules.repeatedRefusals(
                                 plan.command(), history.tries(plan.index()).failures()),
-                store.records.maxBytes() - Verdicts.FACT_BYTES,
+                plan.plans()
+                        ? Stages.maxBytes(call, plan, store)
+                        : store.records.maxBytes() - Verdicts.FACT_BYTES,
                 false,
                 from == StepState.UNDOING
                         ? List.of()
                         : store.unrecorded(resident, history, waits).compensations(),
                 history.onPurpose,
-                history.onPurpose && from == StepState.SETTLING);
+                history.onPurpose && from == StepState.SETTLING,
+                history.roundOf(plan),
+                plan.plans() ? Optional.of(Stages.terms(call, plan, store)) : Optional.empty());
     }
 
     /**
@@ -305,7 +321,8 @@ final class Calls {
                                 plan,
                                 NO_ARGUMENTS,
                                 tries.attempts(),
-                                StepTry.voiding(call.stored().run()));
+                                StepTry.voiding(call.stored().run())
+                                        .inRound(history.roundOf(plan)));
         Consumer<Optional<TryEnd>> goOn =
                 found -> {
                     if (!answer.isDone()) {

@@ -94,7 +94,7 @@ record DecisionChecks(
             }
             if (event.isSignal()) {
                 CallRights.authorizeSignal(
-                        by, event.spec().pattern(), workflow.stored().caller(), workflow.request());
+                        by, event.spec().pattern(), workflow.stored().caller(), workflow.guarded());
             } else {
                 CallRights.authorizeEvent(by, event.pattern());
             }

@@ -12,6 +12,7 @@ import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.history.ArgumentEdits;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.LatestStep;
 import io.mpreg.engine.rpc.history.StepEnd;
 import io.mpreg.engine.rpc.history.StepState;
 import io.mpreg.engine.rpc.history.Waits;
@@ -111,10 +112,23 @@ record Decisions(
         if (history.pause(call) == null) {
             throw conflict(verdict, "it has not been tried; skip it, or cancel the workflow");
         }
-        if (done) {
+        if (done && plan.plans()) {
+            checkWithoutPlan(verdict);
+        } else if (done) {
             checks.checkValue(plan, verdict.payload());
         }
         return settle(plan, verdict);
+    }
+
+    /* Without a plan the workflow would end as if it had succeeded, and only the application may make one. */
+    private void checkWithoutPlan(EncodedDecision verdict) {
+        if (!verdict.payload().equals(Payload.NULL) || !stopping.hasBegun()) {
+            throw conflict(
+                    verdict,
+                    stopping.hasBegun()
+                            ? "it is a planning step, so give no value"
+                            : "it plans the next stage, which no verdict can; retry it, edit its arguments, say that it is not done, or cancel the workflow");
+        }
     }
 
     /** Ends a call by a verdict or a skip, once its row has been asked. */
@@ -213,6 +227,11 @@ record Decisions(
             return CompletableFuture.completedFuture(true);
         }
         requireIdle(plan, skip);
+        if (plan.plans()) {
+            throw conflict(
+                    skip,
+                    "it plans the next stage; retry it, edit its arguments, give a verdict, or cancel the workflow");
+        }
         if (!waits.isReached(plan)) {
             throw conflict(skip, "it follows steps that have not ended");
         }
@@ -261,7 +280,7 @@ record Decisions(
     }
 
     private CommandPlan callOf(EncodedDecision decision) {
-        Integer step = history.graph.indexes().get(decision.step());
+        Integer step = LatestStep.find(history.graph, decision.step()).orElse(null);
         if (step == null) {
             throw MpregException.of(
                     ErrorCode.NOT_FOUND,

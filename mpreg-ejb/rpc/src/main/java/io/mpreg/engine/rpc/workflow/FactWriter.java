@@ -94,7 +94,13 @@ final class FactWriter {
     private CompletableFuture<Boolean> write(
             Fact fact, Payload value, Consumer<MpregException> onRefusal) {
         FactRecord record =
-                new FactRecord(resident.id, resident.since, fact, value, startsWith.apply(fact));
+                new FactRecord(
+                        resident.id,
+                        resident.since,
+                        fact,
+                        value,
+                        startsWith.apply(fact),
+                        history.round.present().number());
         Payload encoded = record.encode();
         List<Integer> started =
                 fact instanceof Fact.Start start && !start.withdrawn()
@@ -114,6 +120,34 @@ final class FactWriter {
                         store.discard(replaced);
                     }
                 });
+    }
+
+    /**
+     * Stores the beginning of a stage, which is no part of this history, and then runs a task of
+     * the workflow.
+     */
+    void writeStage(
+            Fact.Stage stage,
+            Payload plan,
+            List<Integer> starts,
+            Consumer<MpregException> onRefusal,
+            Runnable stored) {
+        var unused =
+                keep(
+                        stage,
+                        new FactRecord(
+                                        resident.id,
+                                        resident.since,
+                                        stage,
+                                        plan,
+                                        starts,
+                                        stage.number())
+                                .encode(),
+                        onRefusal,
+                        ref -> {
+                            resident.addFact(ref);
+                            stored.run();
+                        });
     }
 
     /** Stores the end of the request, and then passes its reference to a task of the workflow. */

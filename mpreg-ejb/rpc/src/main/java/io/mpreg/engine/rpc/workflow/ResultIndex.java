@@ -99,7 +99,7 @@ final class ResultIndex {
     }
 
     private EndedWorkflow summary(String id, long since, Fact.End end) {
-        List<String> signals = new ArrayList<>(0);
+        List<String> signals = new ArrayList<>(end.signals());
         for (WorkflowStatus.Step step : end.steps()) {
             for (WorkflowStatus.Wait wait : step.waits()) {
                 wait.messageId()

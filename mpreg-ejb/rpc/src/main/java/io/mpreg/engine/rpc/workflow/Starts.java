@@ -47,7 +47,8 @@ final class Starts {
             LoadedCall call,
             History history,
             FactWriter writer,
-            Calls calls) {
+            Calls calls,
+            boolean continued) {
         this.services = services;
         this.host = host;
         this.resident = resident;
@@ -57,23 +58,25 @@ final class Starts {
         this.writer = writer;
         this.calls = calls;
         // An activation does not end with an open start of its own.
-        this.inherited = !resident.submittedHere && history.starts.count() > 0;
+        this.inherited = !resident.submittedHere && !continued && history.starts.count() > 0;
     }
 
     /** Returns a new workflow with the starts of its first steps. */
     static LoadedCall addFirst(LoadedCall call, WorkflowServices services, FunctionTurns turns) {
-        List<Integer> first =
-                ReadySteps.first(call.graph()).stream()
-                        .filter(
-                                step ->
-                                        History.mayHaveEffect(step)
-                                                && turns.hasFree(step.command().function())
-                                                && call.isProvided(
-                                                        step, services.requests().selector()))
-                        .limit(Math.min(PER_RECORD, services.host().settings().maxParallel()))
-                        .map(CommandPlan::index)
-                        .toList();
-        return new LoadedCall(call.stored().withStarts(first), call.graph(), call.caller());
+        return call.withStarts(first(call, services, turns));
+    }
+
+    /** Returns the steps that can start with the record of their stage. */
+    static List<Integer> first(LoadedCall call, WorkflowServices services, FunctionTurns turns) {
+        return ReadySteps.first(call.graph(), call.round().present().from()).stream()
+                .filter(
+                        step ->
+                                History.mayHaveEffect(step)
+                                        && turns.hasFree(step.command().function())
+                                        && call.isProvided(step, services.requests().selector()))
+                .limit(Math.min(PER_RECORD, services.host().settings().maxParallel()))
+                .map(CommandPlan::index)
+                .toList();
     }
 
     /** Returns the steps whose starts share the record of a fact, and takes their turns. */
@@ -115,8 +118,15 @@ final class Starts {
     private boolean needsStart(CommandPlan plan) {
         return history.starts.areStored()
                 && History.mayHaveEffect(plan)
+                && !awaitsChild(plan)
                 && (history.isCommand(plan.index())
                         || (history.onPurpose && !resident.submittedHere));
+    }
+
+    /* Its pause already says that the child may run, so a further look costs no write. */
+    private boolean awaitsChild(CommandPlan plan) {
+        Fact.Pause pause = history.pause(plan.index());
+        return plan.isChild() && pause != null && pause.doubt();
     }
 
     /** Stores the start of a try in a record of its own. */

@@ -1,16 +1,20 @@
 package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.Parent;
 import io.mpreg.engine.rpc.history.StepState;
 import io.mpreg.engine.rpc.history.Waits;
+import io.mpreg.wire.text.LogText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -119,6 +123,8 @@ final class Stopping {
                             Optional.of(history.graph.commands().get(failed.call()).name()),
                             failed.error().orElseThrow(),
                             now);
+        } else if (history.parent().filter(Parent::stopped).isPresent()) {
+            var unused = undoForParent(now);
         } else if (deadline <= now) {
             var unused =
                     begin(
@@ -133,6 +139,31 @@ final class Stopping {
 
     /** Stops the request, and yields true once that is stored; false if all commands have ended. */
     CompletableFuture<Boolean> cancel(long now) {
+        Optional<Parent> parent = history.awaitedParent().filter(any -> !hasBegun());
+        if (parent.isPresent()) {
+            // The parent may have gone on already, and would succeed with a child that is undone.
+            throw MpregException.of(
+                    ErrorCode.CONFLICT,
+                    "workflow '"
+                            + LogText.of(resident.id)
+                            + "' has done its steps, and only its parent '"
+                            + LogText.of(parent.get().id())
+                            + "' can undo them; cancel that",
+                    Map.of("requestId", resident.id));
+        }
+        return cancel("the workflow was cancelled", now);
+    }
+
+    /** Works like {@link #cancel} for a child whose parent has stopped. */
+    CompletableFuture<Boolean> undoForParent(long now) {
+        return cancel(
+                "its parent '"
+                        + LogText.of(history.parent().map(Parent::id).orElse(""))
+                        + "' has stopped",
+                now);
+    }
+
+    private CompletableFuture<Boolean> cancel(String reason, long now) {
         if (history.stop() != null) {
             return CompletableFuture.completedFuture(true);
         }
@@ -141,7 +172,7 @@ final class Stopping {
         }
         return history.isComplete()
                 ? CompletableFuture.completedFuture(false)
-                : begin(ErrorCode.CANCELLED, "the workflow was cancelled", now);
+                : begin(ErrorCode.CANCELLED, reason, now);
     }
 
     private CompletableFuture<Boolean> begin(ErrorCode code, String message, long now) {

@@ -178,8 +178,13 @@ final class StoreRecovery {
     void compare(WorkflowHandle resident, Fact.End end) {
         List<WorkflowStatus.Step> steps = end.steps();
         List<String> lacking = new ArrayList<>();
+        int last = end.stages().map(stages -> stages.present().number()).orElse(1);
         for (long ref : resident.facts()) {
-            if (store.fact(ref).fact() instanceof Fact.Outcome outcome
+            FactRecord record = store.fact(ref);
+            if (record.fact() instanceof Fact.Stage stage && stage.number() == last + 1) {
+                lacking.add("the planning of stage " + stage.number());
+            } else if (record.stage() == last
+                    && record.fact() instanceof Fact.Outcome outcome
                     && outcome.succeeded()
                     && !outcome.isOmitted()) {
                 if (outcome.call() >= steps.size()) {
@@ -255,7 +260,9 @@ final class StoreRecovery {
                         steps,
                         Optional.empty(),
                         false,
-                        Optional.empty());
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of());
         Payload whole = new FactRecord(id, since, end, released.payload()).encode();
         Payload record =
                 whole.size() <= store.records.maxBytes()

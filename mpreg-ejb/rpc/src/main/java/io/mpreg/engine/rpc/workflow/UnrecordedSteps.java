@@ -8,6 +8,7 @@ import io.mpreg.wire.rpc.StepTry;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The steps that absent nodes may have made or undone before a recovery, which has gone on without
@@ -28,7 +29,7 @@ record UnrecordedSteps(History history, Waits waits, long until) {
     private static final int MAX_COMPENSATIONS = 64;
 
     private boolean isPossible() {
-        return history.onPurpose && until >= history.since;
+        return history.onPurpose && until >= history.round.past().earliest();
     }
 
     /** Returns whether a step could have begun before the recovery. */
@@ -58,12 +59,26 @@ record UnrecordedSteps(History history, Waits waits, long until) {
                 .toList();
     }
 
-    /* A step whose end is not known from before the recovery may have taken no time. */
-    private BitSet find() {
-        BitSet found = new BitSet();
+    /**
+     * Returns the time at which a step that is done may have ended on a lost node, or else its real
+     * end.
+     */
+    long earliestEnd(CommandPlan step) {
         long[] ends = new long[history.graph.commands().size()];
+        return isPossible() && find(ends).get(step.index())
+                ? ends[step.index()]
+                : Objects.requireNonNull(history.outcome(step.index())).at();
+    }
+
+    private BitSet find() {
+        return find(new long[history.graph.commands().size()]);
+    }
+
+    /* A step whose end is not known from before the recovery may have taken no time. */
+    private BitSet find(long[] ends) {
+        BitSet found = new BitSet();
         for (CommandPlan step : byLevel(Comparator.naturalOrder())) {
-            long ready = history.since;
+            long ready = history.round.past().earliest();
             for (int before : step.dependencies()) {
                 ready = Math.max(ready, ends[before]);
             }

@@ -6,8 +6,10 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowReport;
+import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.gate.CallRights;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.graph.CommandEnd;
@@ -23,15 +25,20 @@ import io.mpreg.engine.rpc.history.Verdicts;
 import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.history.WorkflowView;
 import io.mpreg.engine.rpc.peer.SentSignal;
+import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.peer.WorkflowCopy;
+import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.wire.rpc.TriggeredCalls;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +68,7 @@ final class Workflow implements WorkflowView.Present {
             WorkflowStore store,
             Watches watches,
             Endings endings,
+            FunctionTurns turns,
             Consumer<WorkflowHandle> rouse,
             Consumer<WorkflowHandle> lineUp) {}
 
@@ -81,6 +89,7 @@ final class Workflow implements WorkflowView.Present {
     private final WorkflowView view;
 
     private final Stopping stopping;
+    private final Stages stages;
 
     private @Nullable CompletableFuture<Boolean> idle;
     private boolean finishing;
@@ -92,6 +101,7 @@ final class Workflow implements WorkflowView.Present {
             WorkflowHandle resident,
             LoadedCall call,
             History history,
+            boolean continued,
             BuiltInSteps builtIns,
             AwaitedEnds otherEnds) {
         this.otherEnds = otherEnds;
@@ -137,7 +147,16 @@ final class Workflow implements WorkflowView.Present {
                         call.stored().oneEventEach());
         this.view = new WorkflowView(history, waits, this);
         this.starts =
-                new Starts(store.services, activation, resident, call, history, writer, calls);
+                new Starts(
+                        store.services,
+                        activation,
+                        resident,
+                        call,
+                        history,
+                        writer,
+                        calls,
+                        continued);
+        this.stages = new Stages(store, resident, call, history, waits, writer, all.turns);
         this.stopping =
                 new Stopping(
                         resident,
@@ -152,6 +171,10 @@ final class Workflow implements WorkflowView.Present {
     /** Does all that is due, and returns the time at which more will be. */
     long advance() {
         wakeAt = Waits.NEVER;
+        if (stages.successor().isPresent()) {
+            markTrouble(store.now(resident));
+            return wakeAt;
+        }
         if (!finishing
                 && isIdle()
                 && store.postpones(resident, () -> all.lineUp.accept(resident))) {
@@ -159,7 +182,11 @@ final class Workflow implements WorkflowView.Present {
             return wakeAt;
         }
         long now = store.now(resident);
-        if (!finishing && resident.halt == null && history.isComplete() && isIdle()) {
+        if (!finishing
+                && resident.halt == null
+                && history.isComplete()
+                && isIdle()
+                && !stages.isDue()) {
             finish();
         }
         CompletableFuture<Boolean> awaited = idle;
@@ -180,8 +207,10 @@ final class Workflow implements WorkflowView.Present {
             calls.report();
             boolean mayStart = starts.takeOver(verdicts, now);
             dueAt(stopping.beginIfDue(now));
-            all.watches.retain(resident, waits::isOpen);
-            if (mayStart && !stopping.isBeingStored()) {
+            all.watches.retain(resident, this::awaitsEvent);
+            if (stages.isDue()) {
+                changeStageIfIdle();
+            } else if (mayStart && !stopping.isBeingStored()) {
                 dueAt(activation.expectsMore() ? Waits.NEVER : arrivals.expire(now));
                 if (resident.hurried && isIdle()) {
                     resident.hurried = false;
@@ -198,9 +227,68 @@ final class Workflow implements WorkflowView.Present {
         resident.state =
                 WorkflowView.state(history, finishing || calls.running() > 0 || !writer.isIdle());
         resident.cause = view.cause().orElse(null);
-        store.services.counts().mark(resident, trouble(now).map(WorkflowView.Trouble::text));
+        if (resident.moveTo(history, stopping.hasBegun())) {
+            store.services.announce(resident.id);
+        }
+        markTrouble(now);
         dueAt(view.nextTrouble(now));
         return wakeAt;
+    }
+
+    private void markTrouble(long now) {
+        store.services.counts().mark(resident, trouble(now).map(WorkflowView.Trouble::text));
+    }
+
+    /* Only the first stage has events, and a later round uses their indexes again. */
+    private boolean awaitsEvent(int event) {
+        return call.round().number() == 1 && waits.isOpen(event);
+    }
+
+    private void changeStageIfIdle() {
+        if (isIdle()) {
+            stages.change(idle == null, progressOfSteps());
+        }
+    }
+
+    /** Returns its next stage, once that is stored and {@link #handOver} is due. */
+    Optional<LoadedCall> nextStage() {
+        return stages.stored();
+    }
+
+    /** Ends this stage, and passes those who wait to the workflow of the next. */
+    void handOver(Supplier<Workflow> loader) {
+        CompletableFuture<Workflow> successor = stages.successor().orElseThrow();
+        Workflow next;
+        try {
+            calls.report();
+            calls.suspend();
+            resident.overdue = Map.of();
+            next = loader.get();
+        } catch (RuntimeException e) {
+            successor.completeExceptionally(e);
+            Optional.ofNullable(idle).ifPresent(move -> move.complete(false));
+            throw e;
+        }
+        next.idle = idle;
+        if (next.arrivals.awaitsSignals()) {
+            store.services.announce(resident.id);
+        }
+        successor.complete(next);
+    }
+
+    /** Puts a question to this workflow, or to that of the next stage if the change has begun. */
+    <T> CompletableFuture<T> inItsStage(Function<Workflow, CompletableFuture<T>> question) {
+        return stages.successor()
+                .map(next -> next.thenCompose(question))
+                .orElseGet(() -> question.apply(this));
+    }
+
+    long planBytes() {
+        return call.round().planBytes();
+    }
+
+    WorkflowStages stages() {
+        return view.stages();
     }
 
     /* It is static, so that a hold does not keep the history on the heap. */
@@ -279,7 +367,11 @@ final class Workflow implements WorkflowView.Present {
         } else {
             long start = waits.startAt(command);
             if (start != Waits.NEVER && !awaitsCancellation(command, start, now)) {
-                startIfDue(command, waits.isTimed(command) ? start : 0, now);
+                Optional<Fact.Pause> brake =
+                        command.plans() ? stages.brake(command, now) : Optional.empty();
+                brake.ifPresentOrElse(
+                        pause -> write(pause, Payload.NULL),
+                        () -> startIfDue(command, waits.isTimed(command) ? start : 0, now));
             }
         }
     }
@@ -356,16 +448,23 @@ final class Workflow implements WorkflowView.Present {
             return;
         }
         long now = tried.now();
-        Verdicts.Verdict verdict = verdicts.of(tried, stopping.hasBegun());
+        // After a stop no plan runs, so any value settles its step.
+        Verdicts.Verdict verdict =
+                verdicts.of(
+                        plan.plans() && !stopping.hasBegun() ? stages.checked(tried) : tried,
+                        stopping.hasBegun());
         if (verdict.fact() instanceof Fact.Pause pause) {
             pause(pause, now);
             if (verdict.stopsRequest()) {
                 var unused = stopping.begin(Optional.of(plan.name()), pause.error(), now);
             }
         } else if (isLast(verdict.fact())) {
-            // The result holds this outcome, which saves a write.
+            // The result or the next stage holds this outcome, which saves a write.
             history.add(verdict.fact(), History.UNSTORED, verdict.value());
             view.hide(index);
+            if (stages.isDue()) {
+                changeStageIfIdle();
+            }
         } else {
             write(verdict.fact(), verdict.value());
         }
@@ -417,7 +516,8 @@ final class Workflow implements WorkflowView.Present {
     }
 
     private void finish() {
-        ResultComposer composer = new ResultComposer(call.stored(), history, call.caller().codec());
+        ResultComposer composer =
+                new ResultComposer(call.stored(), resident.origin, history, call.caller().codec());
         Endings.Announcement announcement = all.endings.prepare(call.stored());
         ResultComposer.Composed result =
                 composer.compose(view, announcement.id(), store.now(), store.records.maxBytes());
@@ -448,9 +548,12 @@ final class Workflow implements WorkflowView.Present {
 
     /** Returns its {@link WorkflowCopy#progress}. */
     long progress() {
-        return history.stop() != null
-                ? WorkflowCopy.STOPPING
-                : WorkflowCopy.progressOf(
+        return history.stop() != null ? WorkflowCopy.STOPPING : progressOfSteps();
+    }
+
+    private long progressOfSteps() {
+        return call.round().past().progress()
+                + WorkflowCopy.progressOf(
                         graph.events().stream()
                                 .mapToLong(event -> history.arrivals(event.index()).size())
                                 .sum(),
@@ -473,12 +576,13 @@ final class Workflow implements WorkflowView.Present {
 
     void suspend() {
         resident.countIn(store.services.fit().remaining(), history);
+        stages.successor().ifPresent(next -> next.completeExceptionally(OpenRequests.stopping()));
         calls.suspend();
     }
 
     /** Takes a message for an event. The future completes when its effect is stored. */
     CompletableFuture<Boolean> offer(int event, UnifiedMessage message) {
-        return stopping.hasBegun()
+        return stopping.hasBegun() || call.round().number() > 1
                 ? CompletableFuture.completedFuture(false)
                 : arrivals.offer(event, message, store.now(resident));
     }
@@ -488,24 +592,34 @@ final class Workflow implements WorkflowView.Present {
      * this one is moving.
      */
     void offer(Fact.OtherEnd end) {
-        if (!finishing && idle == null && resident.halt == null && otherEnds.isNew(end)) {
+        if (!finishing
+                && stages.successor().isEmpty()
+                && idle == null
+                && resident.halt == null
+                && otherEnds.isNew(end)) {
             write(end, Payload.NULL);
         }
     }
 
     /** Yields true once a wait has a signal, and false if it cannot tell yet which one will. */
     CompletableFuture<Boolean> signal(SentSignal signal, Permissions by) {
-        CallRights.authorizeSignal(by, signal.name(), call.stored().caller(), call.request());
+        CallRights.authorizeSignal(by, signal.name(), call.stored().caller(), call.guarded());
         if (resident.halt != null) {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE, "the workflow is moving to another node");
+        }
+        if (signal.name().equals(SignalAddress.UNDO)
+                && by.caller().origin() == Caller.Origin.NODE) {
+            return finishing
+                    ? CompletableFuture.completedFuture(false)
+                    : stopping.undoForParent(store.now(resident));
         }
         return arrivals.signal(signal, stopping.hasBegun(), store.now(resident));
     }
 
     /** Returns the decisions that are open to a caller, or refuses a caller who may not cancel. */
     Decisions decisions(Permissions by) {
-        CallRights.authorizeCancel(by, call.stored().caller(), call.request());
+        CallRights.authorizeCancel(by, call.stored().caller(), call.guarded());
         return new Decisions(
                 resident,
                 history,

@@ -8,8 +8,10 @@ import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.rpc.fit.RemainingCalls;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.Origin;
+import io.mpreg.engine.rpc.history.Parent;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.history.Waits;
+import io.mpreg.engine.rpc.peer.WorkflowPosition;
 import io.mpreg.wire.rpc.TriggeredCalls;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class WorkflowHandle {
 
     /** The approximate heap size with two facts, its alarm and its place in the index. */
-    static final int BYTES = 286;
+    static final int BYTES = 294;
 
     private static final long[] NO_FACTS = {};
     private static final Watch[] NO_WATCHES = {};
@@ -35,7 +37,10 @@ final class WorkflowHandle {
     final String id;
     final long since;
     final long digest;
-    final Origin origin;
+
+    /** Its functions change with its stages. */
+    volatile Origin origin;
+
     final Priority priority;
 
     /** The signal that it carries; null for any other request. */
@@ -95,6 +100,12 @@ final class WorkflowHandle {
     volatile WorkflowState state = WorkflowState.WAITING;
     volatile boolean stuck;
     volatile @Nullable StopCause cause;
+
+    /** The first round that is not final; 0 without stages. */
+    volatile int round;
+
+    /** The id of its parent, while it is a child whose steps are done. */
+    volatile @Nullable String awaitedParent;
 
     /** Whether another workflow waits for its end. */
     volatile boolean watched;
@@ -157,6 +168,27 @@ final class WorkflowHandle {
     CompletableFuture<Void> stored() {
         PendingStore pending = storing;
         return pending == null ? CompletableFuture.completedFuture(null) : pending.stored;
+    }
+
+    WorkflowPosition position() {
+        return new WorkflowPosition(state, digest, round, Optional.ofNullable(awaitedParent));
+    }
+
+    /**
+     * Takes its position from its history, and returns whether that is news to its parent or
+     * children.
+     *
+     * @param stopping whether a stop is being stored
+     */
+    boolean moveTo(History history, boolean stopping) {
+        String parent =
+                history.awaitedParent().filter(any -> !stopping).map(Parent::id).orElse(null);
+        boolean news =
+                (parent != null && awaitedParent == null)
+                        || (history.openRound() > round && history.graph.hasChildren());
+        round = history.openRound();
+        awaitedParent = parent;
+        return news;
     }
 
     /** Counts the calls that it has still to make, in place of those counted before. */

@@ -11,6 +11,7 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowReport;
+import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.gate.CallRights;
@@ -21,10 +22,12 @@ import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.Previews;
 import io.mpreg.engine.rpc.history.ResultComposer;
+import io.mpreg.engine.rpc.history.Round;
 import io.mpreg.engine.rpc.history.StepEnd;
 import io.mpreg.engine.rpc.history.WorkflowCursor;
 import io.mpreg.engine.rpc.history.WorkflowListing;
 import io.mpreg.engine.rpc.peer.SentSignal;
+import io.mpreg.engine.rpc.peer.WorkflowPosition;
 import io.mpreg.wire.rpc.EncodedDecision;
 import io.mpreg.wire.rpc.WorkflowForms;
 import io.mpreg.wire.text.LogText;
@@ -132,13 +135,7 @@ public final class WorkflowQueries {
                 CompletableFuture.completedFuture(Optional.empty());
         if (resident != null) {
             resident.origin.authorizeReading(id, reader);
-            ofOpen =
-                    activations.ask(
-                            resident,
-                            workflow ->
-                                    CompletableFuture.completedFuture(
-                                            Optional.of(workflow.report(info(resident)))),
-                            Optional.empty());
+            ofOpen = activations.read(resident, workflow -> workflow.report(info(resident)));
         }
         boolean payloads =
                 Optional.ofNullable(resident)
@@ -152,6 +149,47 @@ public final class WorkflowQueries {
                                 payloads
                                         ? known
                                         : known.map(report -> report.withoutArguments(true)));
+    }
+
+    /** Yields the stages of a workflow; empty if it is unknown. */
+    public CompletableFuture<Optional<WorkflowStages>> stages(String id, Permissions reader) {
+        WorkflowHandle resident = open.findOwn(id);
+        CompletableFuture<Optional<WorkflowStages>> ofOpen =
+                CompletableFuture.completedFuture(Optional.empty());
+        if (resident != null) {
+            resident.origin.authorizeReading(id, reader);
+            ofOpen = activations.read(resident, Workflow::stages);
+        }
+        return ofOpen.thenApply(
+                known ->
+                        known.or(
+                                        () ->
+                                                end(id, reader)
+                                                        .flatMap(
+                                                                record ->
+                                                                        ((Fact.End) record.fact())
+                                                                                .stages()))
+                                .or(
+                                        () ->
+                                                statusOfEnded(id, reader)
+                                                        .map(
+                                                                report ->
+                                                                        Round.single(
+                                                                                report.status()))));
+    }
+
+    /** Returns the position of a workflow; empty if it is unknown. */
+    public Optional<WorkflowPosition> position(String id, Permissions reader) {
+        WorkflowHandle resident = open.findOwn(id);
+        if (resident == null) {
+            return ended(id, reader)
+                    .map(
+                            one ->
+                                    new WorkflowPosition(
+                                            one.state(), one.digest(), 0, Optional.empty()));
+        }
+        resident.origin.authorizeReading(id, reader);
+        return Optional.of(resident.position());
     }
 
     /**
@@ -191,7 +229,8 @@ public final class WorkflowQueries {
         if (ended == null) {
             return false;
         }
-        if (!ended.signals().contains(EndedWorkflow.signal(signal.name(), signal.key()))) {
+        if (!ended.signals().contains(EndedWorkflow.signal(signal.name(), signal.key()))
+                && !ended.signals().contains(Round.signalMark(signal.name(), signal.key()))) {
             throw signal.conflict("it has ended as " + ended.state());
         }
         return true;

@@ -13,6 +13,7 @@ import io.mpreg.engine.rpc.archive.EndedWorkflow;
 import io.mpreg.engine.rpc.archive.ResultArchive;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
+import io.mpreg.engine.rpc.history.Parent;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.history.Verdicts;
 import io.mpreg.engine.rpc.peer.MoveStep;
@@ -248,10 +249,11 @@ public final class Workflows {
         // After a crash, a stored start would put the first step of a cancelled workflow in doubt.
         LoadedCall loaded =
                 keepsCancellation(given.requestId(), by)
+                                || given.parent().filter(Parent::stopped).isPresent()
                         ? LoadedCall.of(dated.withStarts(List.of()), services)
                         : Starts.addFirst(
                                 LoadedCall.of(dated, services), services, activations.calls);
-        StoredCall call = loaded.stored();
+        StoredCall call = loaded.first();
         WorkflowHandle resident = new WorkflowHandle(call, store.origin(call.origin()));
         List<Watch> waiting = activations.watchesOf(resident, loaded, any -> true);
         resident.storing = new PendingStore();
