@@ -44,6 +44,7 @@ import java.util.Set;
 class ArchitectureTest {
 
     private static final String WORKFLOW = "io.mpreg.engine.rpc.workflow";
+    private static final String SEARCH = "io.mpreg.engine.rpc.search";
 
     @ArchTest static final ArchTests subpackages = ArchTests.in(SubpackageRules.class);
 
@@ -145,6 +146,22 @@ class ArchitectureTest {
                     .beFreeOfCycles()
                     .ignoreDependency(WORKFLOW + ".WorkflowHandle", WORKFLOW + ".Watch")
                     .ignoreDependency(WORKFLOW + ".WorkflowHandle", "[L" + WORKFLOW + ".Watch;");
+
+    /** The layers keep the route to the leader, in {@code rpc.remote}, below the search. */
+    @ArchTest
+    static final ArchRule theSearchAmongSingleStoresHasOneDoor =
+            classes()
+                    .that()
+                    .resideInAPackage(SEARCH)
+                    .and()
+                    .areTopLevelClasses()
+                    .and()
+                    .arePublic()
+                    .should()
+                    .haveSimpleName("SingleStores")
+                    .andShould()
+                    .onlyHaveDependentClassesThat()
+                    .haveNameMatching(".*\\.rpc\\.cluster\\.(ClusterRpc|RemoteRequests)");
 
     private static SliceAssignment filesOf(String packageName) {
         return new SliceAssignment() {

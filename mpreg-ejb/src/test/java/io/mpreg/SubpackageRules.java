@@ -43,7 +43,7 @@ class SubpackageRules {
                     Map.entry("registry", "member voter local state spi"),
                     Map.entry(
                             "rpc",
-                            "cluster v050 trigger durable workflow peer archive fit history collect run await provider graph spi"),
+                            "cluster search remote v050 trigger durable workflow peer archive fit history collect run await provider graph spi"),
                     Map.entry("session", "admin cache lock poll queue rpc topic core spi"),
                     Map.entry("topic", "table"),
                     Map.entry("transport", "spi"));

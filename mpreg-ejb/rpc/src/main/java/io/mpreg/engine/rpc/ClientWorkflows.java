@@ -17,7 +17,6 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.rpc.cluster.ClusterListing;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.RemoteRequests;
 import io.mpreg.engine.rpc.durable.CallDraft;
@@ -26,6 +25,7 @@ import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.history.WorkflowCursor;
 import io.mpreg.engine.rpc.peer.SentSignal;
+import io.mpreg.engine.rpc.remote.WorkflowPages;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
@@ -75,7 +75,7 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                 id,
                 false,
                 () -> own().cancel(id, caller.permissions()),
-                others -> others.cancel(id, caller));
+                others -> others.cancelWorkflow(id, caller));
     }
 
     /**
@@ -180,7 +180,7 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                                                                         ? CompletableFuture
                                                                                 .completedFuture(
                                                                                         stored)
-                                                                        : cluster.submissions()
+                                                                        : cluster.requests()
                                                                                 .announceSignal(
                                                                                         stored))
                                                 .thenApply(stored -> false),
@@ -249,7 +249,7 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
         }
         return cluster == null || request.requestId().isEmpty()
                 ? durable.storeOf(draft).submit(draft)
-                : cluster.submissions().submit(draft);
+                : cluster.requests().submit(draft);
     }
 
     /* A stored signal or cancellation runs later, so the next one could overtake it. It is stored only if it has to wait. */
@@ -274,7 +274,7 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                             cancelled.ifPresent(
                                     any -> OlderKeepers.requireNone(cluster.releaseGate()));
                             // This also tells the members of one with a generated id.
-                            return cluster.submissions().submit(draft);
+                            return cluster.requests().submit(draft);
                         },
                         durable.services().host().platform().workers());
     }
@@ -329,13 +329,13 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
         WorkflowOverview here = withTopicCalls(own().list(search, by), search);
         return cluster == null
                 ? CompletableFuture.completedFuture(here)
-                : cluster.listing().complete(here, search, caller);
+                : cluster.requests().list(here, search, caller);
     }
 
     private WorkflowOverview withTopicCalls(WorkflowOverview page, WorkflowForms.Search search) {
         return topicCalls()
                 .map(calls -> List.of(page, calls.list(search)))
-                .map(both -> ClusterListing.merged(both, search.query().limit(), Set.of()))
+                .map(both -> WorkflowPages.merged(both, search.query().limit(), Set.of()))
                 .orElse(page);
     }
 

@@ -6,13 +6,13 @@ import io.mpreg.engine.cluster.spi.Belonging;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.LateTries;
-import io.mpreg.engine.rpc.cluster.SignalSearch;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.peer.SentSignal;
 import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.peer.WorkflowPeers;
 import io.mpreg.engine.rpc.provider.LateValues;
 import io.mpreg.engine.rpc.provider.StepQuery;
+import io.mpreg.engine.rpc.remote.StoreRoute;
 import io.mpreg.engine.rpc.v050.OlderKeepers;
 import java.util.Map;
 import java.util.Optional;
@@ -45,23 +45,23 @@ record NodePeers(KeptCalls durable, LateTries tries, @Nullable ClusterRpc cluste
     @Override
     public CompletableFuture<Optional<String>> keptSignal(SignalAddress address, boolean strict) {
         if (durable.own().hurrySignals(address)) {
-            return CompletableFuture.completedFuture(Optional.of(SignalSearch.ON_ITS_WAY));
+            return CompletableFuture.completedFuture(Optional.of(StoreRoute.ON_ITS_WAY));
         }
         return cluster == null
                 ? CompletableFuture.completedFuture(Optional.empty())
-                : cluster.signals().find(address, strict);
+                : cluster.requests().keptSignal(address, strict);
     }
 
     @Override
     public CompletableFuture<Optional<String>> keptEvent() {
         return cluster == null
                 ? CompletableFuture.completedFuture(Optional.empty())
-                : cluster.signals().findEvent();
+                : cluster.requests().keptEvent();
     }
 
     @Override
     public Belonging belonging() {
-        return cluster == null ? Belonging.SURE : cluster.reviews().belonging();
+        return cluster == null ? Belonging.SURE : cluster.belonging();
     }
 
     @Override
@@ -73,7 +73,7 @@ record NodePeers(KeptCalls durable, LateTries tries, @Nullable ClusterRpc cluste
 
     @Override
     public long idReview() {
-        return cluster == null ? 0 : cluster.reviews().due();
+        return cluster == null ? 0 : cluster.idReview();
     }
 
     @Override
@@ -102,7 +102,7 @@ record NodePeers(KeptCalls durable, LateTries tries, @Nullable ClusterRpc cluste
     public void announce(String requestId) {
         durable.services().workflows().expectations().announce(requestId);
         if (cluster != null) {
-            cluster.members().announce(requestId);
+            cluster.announce(requestId);
         }
     }
 }

@@ -32,9 +32,9 @@ import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
-import io.mpreg.engine.rpc.cluster.RemoteRequests;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.provider.Providers;
+import io.mpreg.engine.rpc.remote.MemberQueries;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.KnownRequest;
@@ -338,7 +338,7 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
     /* The start may be in the outbox of the silent server. A plain call may still run there. */
     private CompletableFuture<Boolean> cancelAfter(Throwable failure, String requestId) {
         CompletableFuture<Boolean> failed = CompletableFuture.failedFuture(failure);
-        return durable.isPresent() && RemoteRequests.isSilence(OpenRequest.failure(failure))
+        return durable.isPresent() && MemberQueries.isSilence(OpenRequest.failure(failure))
                 ? cancelBehindStart(requestId)
                         .thenCompose(
                                 done -> done ? CompletableFuture.completedFuture(true) : failed)
@@ -491,7 +491,7 @@ final class NodeRpcClient implements SessionRpc, FlowHost {
     private CompletableFuture<RpcResult> storeAndRun(RpcRequest request) {
         return cluster == null || request.requestId().isEmpty()
                 ? durable().execute(request, context)
-                : cluster.submissions().execute(durable().draft(request, context));
+                : cluster.requests().execute(durable().draft(request, context));
     }
 
     private KeptCalls durable() {

@@ -3,18 +3,21 @@ package io.mpreg.engine.rpc.cluster;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.MemberOutboxes;
 import io.mpreg.engine.cluster.ReleaseGate;
+import io.mpreg.engine.cluster.spi.Belonging;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.QueueLeaders;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.rpc.durable.KeptCalls;
+import io.mpreg.engine.rpc.peer.WorkflowPeers;
 import io.mpreg.engine.rpc.provider.Providers;
+import io.mpreg.engine.rpc.remote.ReplicatedCalls;
 import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.search.SingleStores;
 import io.mpreg.engine.rpc.spi.RequestMoves;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -34,10 +37,8 @@ public final class ClusterRpc {
     private final FunctionCatalog functions;
     private final RemoteRequests requests;
     private final ReplicatedCalls replicated;
-    private final ClusterListing listing;
-    private final CallMoves moves;
-    private final Submissions submissions;
-    private final IdReviews reviews;
+    private final SingleStores singles;
+    private final RetiredStores retired;
     private final WorkflowMembers members;
     private final ClusterStores stores;
 
@@ -63,38 +64,17 @@ public final class ClusterRpc {
         ClientContext answering =
                 new ClientContext(own.caller(), own.codec(), own.gate(), cluster.workers());
         replicated = new ReplicatedCalls(cluster, leaders, durable, answering);
-        OtherStores stores = new OtherStores(cluster, replicated);
-        moves = new CallMoves(stores, durable.own(), host.platform().clock());
-        requests = new RemoteRequests(cluster, replicated, moves, this::mayHave);
-        submissions = new Submissions(cluster, durable, requests);
-        reviews = new IdReviews(cluster, durable.own(), replicated, submissions.ids());
-        moves.afterHandOver(submissions.ids()::handedOver);
-        moves.afterRound(submissions.ids()::review);
+        singles = new SingleStores(cluster, durable, replicated, answering);
+        retired = new RetiredStores(cluster, durable.own(), replicated, singles::markThisNode);
+        requests = new RemoteRequests(cluster, replicated, retired, singles);
         members =
                 new WorkflowMembers(
                         cluster,
                         providers.steps(),
                         durable.services().workflows().expectations(),
                         host.platform().clock());
-        this.stores = new ClusterStores(cluster, durable.own(), replicated);
-        listing = new ClusterListing(cluster, replicated);
-
+        stores = new ClusterStores(cluster, durable.own(), replicated);
         open.nameNodeInIds();
-        QueryAnswers answers = new QueryAnswers(open, durable::own, answering);
-        cluster.questions()
-                .answerLater(
-                        RequestQuery.OWN,
-                        (from, query) ->
-                                submissions
-                                        .answer(from, query, answers)
-                                        .thenCompose(
-                                                answer ->
-                                                        stores.following(
-                                                                durable.own(), query, answer)));
-    }
-
-    private CompletableFuture<List<String>> mayHave(Set<String> nodes, String id) {
-        return submissions.ids().mayHave(nodes, id);
     }
 
     public ClusterStores stores() {
@@ -106,33 +86,32 @@ public final class ClusterRpc {
     }
 
     public RequestMoves moves() {
-        return moves;
+        return singles.moves();
     }
 
     public FunctionCatalog functions() {
         return functions;
     }
 
-    public SignalSearch signals() {
-        return new SignalSearch(
-                cluster,
-                requests,
-                replicated,
-                submissions.ids(),
-                host.settings().durable().awaitsAbsentNodes());
-    }
-
     /** Returns the nodes that have stopped in order, but have kept open workflows. */
     public List<String> stoppedWithWork() {
-        return submissions.ids().mark.stoppedWithWork();
+        return singles.stoppedWithWork();
     }
 
-    public Submissions submissions() {
-        return submissions;
+    public Belonging belonging() {
+        return cluster.standing().belonging();
     }
 
-    public IdReviews reviews() {
-        return reviews;
+    /** Answers {@link WorkflowPeers#idReview}. */
+    public long idReview() {
+        return singles.idReview();
+    }
+
+    /** Tells the other stores that a workflow has begun or ended, unless they are all retired. */
+    public void announce(String requestId) {
+        if (!retired.all()) {
+            members.announce(requestId);
+        }
     }
 
     public WorkflowMembers members() {
@@ -141,13 +120,9 @@ public final class ClusterRpc {
 
     /** Sets the registry that marks the nodes with workflows. */
     public void markIn(Registry registry) {
-        submissions.ids().mark.storeIn(registry);
-        reviews.follow(registry);
-        replicated.keeper.follow(registry);
-    }
-
-    public ClusterListing listing() {
-        return listing;
+        singles.follow(registry);
+        retired.follow(registry);
+        replicated.follow(registry);
     }
 
     public RemoteRequests requests() {

@@ -5,6 +5,7 @@ import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.peer.MoveStep;
+import io.mpreg.engine.rpc.remote.ReplicatedCalls;
 import io.mpreg.engine.rpc.spi.SavedRequest;
 import java.util.ArrayList;
 import java.util.List;

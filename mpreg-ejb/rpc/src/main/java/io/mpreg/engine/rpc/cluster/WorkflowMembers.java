@@ -128,7 +128,7 @@ public final class WorkflowMembers {
     }
 
     /** Tells the members that a workflow has begun or ended. */
-    public void announce(String requestId) {
+    void announce(String requestId) {
         others().forEach(
                         member ->
                                 cluster.sendBestEffort(

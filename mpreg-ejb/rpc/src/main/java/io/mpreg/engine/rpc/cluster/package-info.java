@@ -1,7 +1,7 @@
 /**
  * RPC between the nodes of a cluster: functions in the catalog, attempts at remote providers, and
- * questions about the requests of other nodes. Only a clustered node creates it. Start at {@link
- * io.mpreg.engine.rpc.cluster.ClusterRpc}.
+ * the choice of the route to the workflows of other nodes. Only a clustered node creates it. Start
+ * at {@link io.mpreg.engine.rpc.cluster.ClusterRpc}.
  */
 @NullMarked
 package io.mpreg.engine.rpc.cluster;

@@ -37,9 +37,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +64,8 @@ public final class QueuedCalls implements CallStore {
     private volatile @Nullable Workflows workflows;
     private volatile @Nullable Successors successors;
     private volatile Consumer<String> arrivals = id -> {};
+    private volatile Supplier<CompletableFuture<?>> confirmation =
+            () -> CompletableFuture.completedFuture(true);
     private volatile boolean closed;
 
     /** The reason why stored requests could not be opened at the start; empty if there is none. */
@@ -173,7 +177,8 @@ public final class QueuedCalls implements CallStore {
     public CompletableFuture<String> submit(CallDraft draft) {
         return created()
                 .submit(draft.call(), draft.caller().permissions(), () -> record(draft.call()))
-                .thenApply(stored -> draft.id())
+                .thenCompose(stored -> confirmation.get())
+                .thenApply(confirmed -> draft.id())
                 .exceptionallyCompose(
                         failure ->
                                 follow(
@@ -247,7 +252,8 @@ public final class QueuedCalls implements CallStore {
     public CompletableFuture<MoveStep.Answer> take(MoveStep step, String from, boolean welcome) {
         return created()
                 .take(step, from, welcome)
-                .whenComplete((answer, failure) -> arrivals.accept(step.requestId()));
+                .whenComplete((answer, failure) -> arrivals.accept(step.requestId()))
+                .thenCompose(answer -> confirmation.get().thenApply(confirmed -> answer));
     }
 
     private void record(StoredCall call) {
@@ -436,6 +442,23 @@ public final class QueuedCalls implements CallStore {
     /** Sets the listener for the ids of the requests that move here. */
     public void onArrival(Consumer<String> announcement) {
         arrivals = announcement;
+    }
+
+    /** Sets a step that follows each submission and each step of a move, before it is confirmed. */
+    public void confirmAfter(Supplier<CompletableFuture<?>> step) {
+        confirmation = step;
+    }
+
+    /** Returns whether it is known to have no workflow, result or kept signal. */
+    public boolean isEmpty() {
+        AtomicBoolean hasId = new AtomicBoolean();
+        try {
+            // A result enters the archive before it leaves the index.
+            forEachId(id -> hasId.set(true));
+            return !hasId.get() && archive().map(ResultArchive::version).orElse(0L) == 0;
+        } catch (MpregException unreadable) {
+            return false;
+        }
     }
 
     /** Stops running the requests, which go on at the next start or the next leader. */

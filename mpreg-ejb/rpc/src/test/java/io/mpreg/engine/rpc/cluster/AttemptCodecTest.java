@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.engine.rpc.remote.RequestQuery;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;

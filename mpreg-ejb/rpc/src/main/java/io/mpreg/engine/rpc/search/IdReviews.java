@@ -1,16 +1,17 @@
-package io.mpreg.engine.rpc.cluster;
+package io.mpreg.engine.rpc.search;
 
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.Belonging;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.registry.spi.IdReview;
 import io.mpreg.engine.registry.spi.Registry;
-import io.mpreg.engine.rpc.cluster.RequestQuery.Kind;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.peer.WorkflowCopy;
 import io.mpreg.engine.rpc.peer.WorkflowCopy.Rival;
+import io.mpreg.engine.rpc.remote.ReplicatedCalls;
+import io.mpreg.engine.rpc.remote.RequestQuery;
+import io.mpreg.engine.rpc.remote.RequestQuery.Kind;
 import io.mpreg.engine.rpc.workflow.Copies;
 import io.mpreg.wire.Fields;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe. One round runs at a time.
  */
-public final class IdReviews {
+final class IdReviews {
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(3);
     private static final int PARALLEL = 32;
@@ -67,12 +68,8 @@ public final class IdReviews {
         cluster.workers().repeat(TICK, () -> tick(notes));
     }
 
-    public Belonging belonging() {
-        return cluster.standing().belonging();
-    }
-
     /** Returns the stamp of the review that is due; 0 if none is. */
-    public long due() {
+    long due() {
         Registry notes = registry;
         return notes == null ? 0 : IdReview.of(notes, cluster.self().node());
     }
@@ -139,7 +136,7 @@ public final class IdReviews {
         return found.thenCompose(
                 rival ->
                         ids.mayHave(rival == Rival.NONE ? stores.away : Set.of(), copy.id())
-                                .thenAccept(nodes -> RemoteRequests.requireNone(copy.id(), nodes))
+                                .thenAccept(nodes -> RequestSearch.requireNone(copy.id(), nodes))
                                 .thenApply(none -> rival));
     }
 

@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.cluster;
+package io.mpreg.engine.rpc.search;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
@@ -11,6 +11,8 @@ import io.mpreg.engine.rpc.durable.CallDraft;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.durable.Successors;
 import io.mpreg.engine.rpc.peer.MoveStep;
+import io.mpreg.engine.rpc.remote.ReplicatedCalls;
+import io.mpreg.engine.rpc.remote.RequestQuery;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.ResultForm;
 import java.util.Map;
@@ -43,13 +45,7 @@ record OtherStores(Cluster cluster, ReplicatedCalls replicated) implements Succe
     public CompletableFuture<String> repeat(String store, CallDraft draft) {
         return store.equals(REPLICATED)
                 ? replicated.submit(draft)
-                : query(
-                                store,
-                                new RequestQuery(
-                                        RequestQuery.Kind.STORED,
-                                        draft.id(),
-                                        draft.caller().caller(),
-                                        draft.digest()))
+                : query(store, RequestQuery.of(draft))
                         .thenCompose(
                                 answer ->
                                         answer.fields().isEmpty()

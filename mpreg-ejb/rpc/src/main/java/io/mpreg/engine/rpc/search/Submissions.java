@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.cluster;
+package io.mpreg.engine.rpc.search;
 
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.RpcResult;
@@ -6,11 +6,14 @@ import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.rpc.cluster.RequestQuery.Kind;
 import io.mpreg.engine.rpc.durable.CallDraft;
 import io.mpreg.engine.rpc.durable.CallStore;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.peer.SignalAddress;
+import io.mpreg.engine.rpc.remote.QueryAnswers;
+import io.mpreg.engine.rpc.remote.ReplicatedCalls;
+import io.mpreg.engine.rpc.remote.RequestQuery;
+import io.mpreg.engine.rpc.remote.RequestQuery.Kind;
 import io.mpreg.engine.rpc.v050.OlderKeepers;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.WorkflowOptions;
@@ -32,7 +35,7 @@ import java.util.function.Function;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class Submissions {
+final class Submissions {
     /** This node's submission of an id. Guarded by itself. */
     private static final class Claim {
         final CompletableFuture<Boolean> over = new CompletableFuture<>();
@@ -47,15 +50,16 @@ public final class Submissions {
 
     private final Cluster cluster;
     private final KeptCalls durable;
-    private final RemoteRequests others;
+    private final ReplicatedCalls replicated;
+    private final RequestSearch others;
     private final RequestIds ids;
     private final Executor workers;
     private final Map<String, Claim> claims = new ConcurrentHashMap<>();
 
-    Submissions(Cluster cluster, KeptCalls durable, RemoteRequests others) {
+    Submissions(Cluster cluster, KeptCalls durable, ReplicatedCalls replicated, CallMoves moves) {
         this.cluster = cluster;
         this.durable = durable;
-        this.others = others;
+        this.replicated = replicated;
         this.workers = durable.services().host().platform().workers();
         this.ids =
                 new RequestIds(
@@ -69,6 +73,7 @@ public final class Submissions {
                                                 sink.accept(id);
                                             }
                                         }));
+        this.others = new RequestSearch(cluster, replicated, moves, ids);
         durable.own()
                 .onArrival(
                         id -> {
@@ -84,11 +89,15 @@ public final class Submissions {
         return ids;
     }
 
+    RequestSearch search() {
+        return others;
+    }
+
     /**
      * Submits a workflow, unless a node has it. It goes to the node that keeps its cancellation,
      * which only there precedes its first step, or else to the node of its listener.
      */
-    public CompletableFuture<String> submit(CallDraft draft) {
+    CompletableFuture<String> submit(CallDraft draft) {
         if (keepsCancellation(draft)) {
             return submitHere(draft);
         }
@@ -143,7 +152,7 @@ public final class Submissions {
      * Yields the id of a stored workflow once the members know of the signal that it carries, if
      * this node keeps one.
      */
-    public CompletableFuture<String> announceSignal(String id) {
+    CompletableFuture<String> announceSignal(String id) {
         Optional<SignalAddress> address = durable.own().carriedBy(id);
         if (address.isEmpty()) {
             return CompletableFuture.completedFuture(id);
@@ -154,7 +163,7 @@ public final class Submissions {
     }
 
     /** Executes a workflow, or waits for it at the node that has it. */
-    public CompletableFuture<RpcResult> execute(CallDraft draft) {
+    CompletableFuture<RpcResult> execute(CallDraft draft) {
         CompletableFuture<CompletableFuture<RpcResult>> here = new CompletableFuture<>();
         // This node's store answers for the id as soon as the call has returned.
         return storeOnce(
@@ -182,14 +191,29 @@ public final class Submissions {
                         holder ->
                                 holder.isPresent()
                                         ? CompletableFuture.completedFuture(holder)
-                                        : store.apply(durable.storeOf(draft))
-                                                .thenApply(stored -> holder),
+                                        : storeIn(draft, store).thenApply(stored -> holder),
                         workers)
                 .whenComplete(
                         (holder, failure) -> {
                             claims.remove(draft.id());
                             claim.over.complete(true);
                         });
+    }
+
+    /* Another node, or an earlier configuration, may have put the id into the replicated store. */
+    private CompletableFuture<?> storeIn(
+            CallDraft draft, Function<CallStore, CompletableFuture<?>> store) {
+        CallStore place = durable.storeOf(draft);
+        if (place == replicated
+                || replicated.host().isEmpty()
+                || !isStrict(draft)
+                || durable.own().has(draft.id())) {
+            return store.apply(place);
+        }
+        return replicated
+                .query(RequestQuery.of(draft))
+                .thenComposeAsync(
+                        has -> store.apply(has.fields().isEmpty() ? place : replicated), workers);
     }
 
     private CompletableFuture<Optional<Member>> elsewhere(CallDraft draft, Claim claim) {
@@ -204,10 +228,7 @@ public final class Submissions {
                 known = cluster.standing().whenCurrent().thenCompose(current -> ids.known());
             }
         }
-        return holder(
-                        draft,
-                        new RequestQuery(
-                                Kind.STORED, draft.id(), draft.caller().caller(), draft.digest()))
+        return holder(draft, RequestQuery.of(draft))
                 .thenCombine(known, (holder, any) -> holder)
                 .thenCompose(
                         holder -> {

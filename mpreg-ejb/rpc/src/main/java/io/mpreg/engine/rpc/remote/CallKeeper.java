@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.cluster;
+package io.mpreg.engine.rpc.remote;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;

@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.cluster;
+package io.mpreg.engine.rpc.remote;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
@@ -12,6 +12,7 @@ import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.queue.QueueLeaders;
+import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.rpc.durable.CallDraft;
 import io.mpreg.engine.rpc.durable.CallQueue;
 import io.mpreg.engine.rpc.durable.CallStore;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 /**
  * The way from any node to the {@link CallKeeper}. Every question names its request, so it can be
@@ -40,7 +42,7 @@ import java.util.concurrent.Executor;
  *
  * <p><b>Threads.</b> Thread-safe; no method blocks.
  */
-final class ReplicatedCalls implements CallStore {
+public final class ReplicatedCalls implements CallStore {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -48,7 +50,7 @@ final class ReplicatedCalls implements CallStore {
      * The longest wait for the result of a request that has moved. Its caller has a timer of its
      * own.
      */
-    static final Duration MOVED_WAIT = Duration.ofDays(1);
+    public static final Duration MOVED_WAIT = Duration.ofDays(1);
 
     /** A request in its stored format, and the number of replicas for its queues. */
     @SuppressWarnings("ArrayRecordComponent") // It is neither copied nor compared.
@@ -76,13 +78,14 @@ final class ReplicatedCalls implements CallStore {
     private final RpcHost host;
 
     private final Executor storing;
-    final CallKeeper keeper;
+    private final CallKeeper keeper;
 
     private final Set<Asking<?, ?>> open = ConcurrentHashMap.newKeySet();
 
     private volatile boolean closed;
 
-    ReplicatedCalls(Cluster cluster, QueueLeaders leaders, KeptCalls kept, ClientContext own) {
+    public ReplicatedCalls(
+            Cluster cluster, QueueLeaders leaders, KeptCalls kept, ClientContext own) {
         this.cluster = cluster;
         this.leaders = leaders;
         this.kept = kept;
@@ -110,7 +113,7 @@ final class ReplicatedCalls implements CallStore {
                                                 storing));
     }
 
-    static MemberQuestion<MoveStep, MoveStep.Answer> moveQuestion(FrameType type) {
+    public static MemberQuestion<MoveStep, MoveStep.Answer> moveQuestion(FrameType type) {
         return MemberQuestion.of(
                         type,
                         BodyCodec.binary(MoveStep::write, MoveStep::read),
@@ -124,17 +127,17 @@ final class ReplicatedCalls implements CallStore {
      * Returns whether the nodes' own requests move here. They stay while a node is absent, because
      * this store may then lack a leader.
      */
-    boolean takesAll() {
+    public boolean takesAll() {
         return leaders.isAuto(CallQueue.OWN)
                 && replicas() > 1
                 && cluster.standing().away().isEmpty();
     }
 
-    CompletableFuture<MoveStep.Answer> send(MoveStep step) {
+    public CompletableFuture<MoveStep.Answer> send(MoveStep step) {
         return cluster.questions().ask(keeperNode(), MOVE, step);
     }
 
-    CompletableFuture<RpcResult> awaitResult(String id, ClientContext caller) {
+    public CompletableFuture<RpcResult> awaitResult(String id, ClientContext caller) {
         return result(id, caller, MOVED_WAIT, MOVED_WAIT);
     }
 
@@ -144,11 +147,24 @@ final class ReplicatedCalls implements CallStore {
     }
 
     /* A node that loses its cluster must not go back to its own disk, where a repeated request would run again. */
-    int replicas() {
+    public int replicas() {
         int configured = leaders.configuredReplicas(CallQueue.OWN);
         return leaders.isAuto(CallQueue.OWN) && leaders.isReplicated(CallQueue.REPLICATED)
                 ? 3
                 : configured;
+    }
+
+    /**
+     * Returns whether this node's new requests go here for good. Until the queue exists, {@code
+     * auto} follows the size of the view.
+     */
+    public boolean isInUse() {
+        return leaders.isReplicated(CallQueue.REPLICATED) && replicas() > 1;
+    }
+
+    /** Sets the registry that tells of recoveries without a majority. */
+    public void follow(Registry notes) {
+        keeper.follow(notes);
     }
 
     private CompletableFuture<Nothing> store(Submission submission) {
@@ -160,21 +176,32 @@ final class ReplicatedCalls implements CallStore {
 
     @Override
     public CompletableFuture<String> submit(CallDraft draft) {
+        return submitWhile(draft, () -> true).thenApply(stored -> draft.id());
+    }
+
+    /**
+     * Stores a request, but makes each try only while a condition holds. Yields false if it has
+     * ceased to hold; an earlier try may have stored the request all the same.
+     */
+    public CompletableFuture<Boolean> submitWhile(CallDraft draft, BooleanSupplier wanted) {
         byte[] call = draft.bytes();
-        String id = draft.id();
         MemoryAccount memory = host.requestMemory();
         if (!memory.reserve(call.length)) {
-            throw host.memory().refusal("workflow '" + id + "'");
+            throw host.memory().refusal("workflow '" + draft.id() + "'");
         }
-        return ask(STORE, new Submission(Math.max(3, replicas()), call))
+        return askWhile(STORE, new Submission(Math.max(3, replicas()), call), wanted)
                 .whenComplete((stored, failure) -> memory.release(call.length))
-                .thenApply(stored -> id);
+                .thenApply(Optional::isPresent);
     }
 
     @Override
     public CompletableFuture<RpcResult> execute(CallDraft draft) {
-        return submit(draft)
-                .thenCompose(id -> result(id, draft.caller(), draft.timeout(), draft.patience()));
+        return submit(draft).thenCompose(id -> resultOf(draft));
+    }
+
+    /** Yields the result of a stored request within its timeout. */
+    public CompletableFuture<RpcResult> resultOf(CallDraft draft) {
+        return result(draft.id(), draft.caller(), draft.timeout(), draft.patience());
     }
 
     private CompletableFuture<RpcResult> result(
@@ -193,12 +220,19 @@ final class ReplicatedCalls implements CallStore {
     }
 
     /** Yields the keeper's answer; an empty one if the cluster has no replicated requests. */
-    CompletableFuture<Fields> query(RequestQuery query) {
+    public CompletableFuture<Fields> query(RequestQuery query) {
         return query(RequestQuery.REPLICATED.within(PATIENCE), query);
     }
 
-    /** Yields that answer in the lane and the time of a question. */
-    CompletableFuture<Fields> query(
+    /**
+     * Yields the keeper's page of workflows as {@link #query} does; empty if it does not answer.
+     */
+    public CompletableFuture<Optional<Fields>> page(RequestQuery query) {
+        return query(RequestQuery.REPLICATED.in(Lane.BULK), query)
+                .handle((answer, failure) -> Optional.ofNullable(answer));
+    }
+
+    private CompletableFuture<Fields> query(
             MemberQuestion<RequestQuery, Fields> question, RequestQuery query) {
         return leaders.isReplicated(CallQueue.REPLICATED)
                 ? ask(question, query)
@@ -206,7 +240,12 @@ final class ReplicatedCalls implements CallStore {
     }
 
     private <Q, A> CompletableFuture<A> ask(MemberQuestion<Q, A> question, Q request) {
-        Asking<Q, A> asking = new Asking<>(question, request);
+        return askWhile(question, request, () -> true).thenApply(Optional::orElseThrow);
+    }
+
+    private <Q, A> CompletableFuture<Optional<A>> askWhile(
+            MemberQuestion<Q, A> question, Q request, BooleanSupplier wanted) {
+        Asking<Q, A> asking = new Asking<>(question, request, wanted);
         open.add(asking);
         Timers.Timer timer = host.platform().timers().schedule(question.timeout(), asking::giveUp);
         var unused =
@@ -224,14 +263,16 @@ final class ReplicatedCalls implements CallStore {
         return code == ErrorCode.UNAVAILABLE || code == ErrorCode.TIMED_OUT;
     }
 
-    /** A question that is repeated until a keeper answers it. */
+    /** A question that is repeated until a keeper answers it, or the answer is no longer wanted. */
     private final class Asking<Q, A> implements Runnable {
-        final CompletableFuture<A> answer = new CompletableFuture<>();
+        final CompletableFuture<Optional<A>> answer = new CompletableFuture<>();
         private final MemberQuestion<Q, A> question;
         private final Q request;
+        private final BooleanSupplier wanted;
         private volatile String obstacle = "the leader does not answer";
 
-        Asking(MemberQuestion<Q, A> question, Q request) {
+        Asking(MemberQuestion<Q, A> question, Q request, BooleanSupplier wanted) {
+            this.wanted = wanted;
             this.question = question;
             this.request = request;
         }
@@ -240,6 +281,8 @@ final class ReplicatedCalls implements CallStore {
         public void run() {
             if (closed) {
                 answer.completeExceptionally(OpenRequests.stopping());
+            } else if (!wanted.getAsBoolean()) {
+                answer.complete(Optional.empty());
             }
             if (answer.isDone()) {
                 return;
@@ -247,7 +290,7 @@ final class ReplicatedCalls implements CallStore {
             var unused =
                     cluster.questions()
                             .ask(keeperNode(), question, request)
-                            .thenApply(answer::complete)
+                            .thenApply(given -> answer.complete(Optional.of(given)))
                             .exceptionally(this::failed);
         }
 
@@ -272,29 +315,30 @@ final class ReplicatedCalls implements CallStore {
         }
     }
 
-    void close() {
+    public void close() {
         closed = true;
         keeper.close();
         open.forEach(asking -> asking.answer.completeExceptionally(OpenRequests.stopping()));
     }
 
-    static MemberQuestion<SavedRequest.Query, SavedRequest.Page> saveQuestion(FrameType type) {
+    public static MemberQuestion<SavedRequest.Query, SavedRequest.Page> saveQuestion(
+            FrameType type) {
         return MemberQuestion.of(type, SavedRequest.Query.class, SavedRequest.Page.class)
                 .in(Lane.BULK)
                 .within(PATIENCE);
     }
 
-    CompletableFuture<SavedRequest.Page> saved(SavedRequest.Query query) {
+    public CompletableFuture<SavedRequest.Page> saved(SavedRequest.Query query) {
         return ask(SAVE, query);
     }
 
     /** Sends a step that may be repeated, and waits for a leader. */
-    CompletableFuture<MoveStep.Answer> sendPatiently(MoveStep step) {
+    public CompletableFuture<MoveStep.Answer> sendPatiently(MoveStep step) {
         return ask(MOVE, step);
     }
 
     /** Returns the node that is asked for the replicated requests, if there are any. */
-    Optional<Member> host() {
+    public Optional<Member> host() {
         return Optional.of(keeperNode()).filter(any -> leaders.isReplicated(CallQueue.REPLICATED));
     }
 }

@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.cluster;
+package io.mpreg.engine.rpc.search;
 
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.BodyCodec;

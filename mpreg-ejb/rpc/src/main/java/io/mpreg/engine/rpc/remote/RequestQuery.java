@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.cluster;
+package io.mpreg.engine.rpc.remote;
 
 import io.mpreg.api.workflow.Decision;
 import io.mpreg.engine.cluster.spi.BodyCodec;
@@ -7,10 +7,13 @@ import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.durable.CallDraft;
+import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.EncodedDecision;
 import io.mpreg.wire.rpc.ResultForm;
+import io.mpreg.wire.rpc.WorkflowForms;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -22,7 +25,7 @@ import java.nio.charset.StandardCharsets;
  *     the JSON of a list's query or of a decision, or {@link #DONE} for a cancellation; otherwise
  *     empty
  */
-record RequestQuery(Kind kind, String id, Caller caller, String detail) {
+public record RequestQuery(Kind kind, String id, Caller caller, String detail) {
 
     private static final BodyCodec<Fields> ANSWER =
             BodyCodec.binary(
@@ -30,17 +33,17 @@ record RequestQuery(Kind kind, String id, Caller caller, String detail) {
                     in -> Fields.of(Json.message(in.sized(), ResultForm.VALUES)));
 
     /** The field in which the node that has a request says whether it has acted on it. */
-    static final String DONE = "done";
+    public static final String DONE = "done";
 
     /** The question to any node about its own requests. */
-    static final MemberQuestion<RequestQuery, Fields> OWN = question(FrameType.CALL_QUERY);
+    public static final MemberQuestion<RequestQuery, Fields> OWN = question(FrameType.CALL_QUERY);
 
     /** The question to the keeper of the replicated requests. */
     static final MemberQuestion<RequestQuery, Fields> REPLICATED =
             question(FrameType.REPLICATED_CALL_QUERY);
 
     /** The questions; their names are part of the protocol. */
-    enum Kind {
+    public enum Kind {
         CANCEL,
         PROGRESS,
         ACTIVE,
@@ -69,12 +72,12 @@ record RequestQuery(Kind kind, String id, Caller caller, String detail) {
         TAKE_CANCELLED
     }
 
-    RequestQuery(Kind kind, String id, ClientContext by) {
+    public RequestQuery(Kind kind, String id, ClientContext by) {
         this(kind, id, by.caller(), "");
     }
 
     /** Returns the question that carries a decision. */
-    static RequestQuery of(EncodedDecision decision, String id, Caller by) {
+    public static RequestQuery of(EncodedDecision decision, String id, Caller by) {
         return switch (decision.kind()) {
             case TRY_NOW -> new RequestQuery(Kind.RETRY, id, by, "");
             case SKIP -> new RequestQuery(Kind.SKIP, id, by, decision.step());
@@ -87,6 +90,25 @@ record RequestQuery(Kind kind, String id, Caller caller, String detail) {
                                     EncodedDecision.FORM.toBytes(decision),
                                     StandardCharsets.UTF_8));
         };
+    }
+
+    /** Returns the question for a page of workflows. */
+    public static RequestQuery of(WorkflowForms.Search search, Caller by) {
+        return new RequestQuery(
+                Kind.LIST,
+                "",
+                by,
+                new String(WorkflowForms.SEARCH.toBytes(search), StandardCharsets.UTF_8));
+    }
+
+    /** Returns the question whether a store keeps a signal. */
+    public static RequestQuery of(SignalAddress kept) {
+        return new RequestQuery(Kind.KEPT_SIGNAL, kept.workflow(), Caller.NODE, kept.name());
+    }
+
+    /** Returns the question whether a store has a workflow already. */
+    public static RequestQuery of(CallDraft draft) {
+        return new RequestQuery(Kind.STORED, draft.id(), draft.caller().caller(), draft.digest());
     }
 
     /** Returns the decision that it carries. */

@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.cluster;
+package io.mpreg.engine.rpc.search;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
@@ -139,6 +139,12 @@ final class RequestIds {
                             .array());
         }
         mark.set(Optional.of(StoredWork.OPEN));
+    }
+
+    /** Marks this node, and completes when the members know that. */
+    synchronized CompletableFuture<?> markNow() {
+        mark.set(Optional.of(StoredWork.OPEN));
+        return known();
     }
 
     /** Completes when the members know the ids that were added. */

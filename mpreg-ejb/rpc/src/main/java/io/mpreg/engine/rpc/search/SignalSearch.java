@@ -1,11 +1,12 @@
-package io.mpreg.engine.rpc.cluster;
+package io.mpreg.engine.rpc.search;
 
-import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Standing;
-import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.peer.WorkflowPeers;
+import io.mpreg.engine.rpc.remote.ReplicatedCalls;
+import io.mpreg.engine.rpc.remote.RequestQuery;
+import io.mpreg.engine.rpc.remote.StoreRoute;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -16,22 +17,16 @@ import java.util.concurrent.ConcurrentSkipListSet;
  *
  * <p><b>Threads.</b> Thread-safe; no method blocks.
  */
-public final class SignalSearch {
-    /** The finding for a signal in a store that answers. */
-    public static final String ON_ITS_WAY =
-            "a signal for it is on its way; see 'mpreg workflow ls --kind "
-                    + WorkflowFunctions.CARRIER
-                    + "'";
-
+final class SignalSearch {
     private final Cluster cluster;
-    private final RemoteRequests others;
+    private final RequestSearch others;
     private final ReplicatedCalls replicated;
     private final RequestIds ids;
     private final boolean awaitsAbsent;
 
     SignalSearch(
             Cluster cluster,
-            RemoteRequests others,
+            RequestSearch others,
             ReplicatedCalls replicated,
             RequestIds ids,
             boolean awaitsAbsent) {
@@ -46,13 +41,8 @@ public final class SignalSearch {
      * Answers {@link WorkflowPeers#keptSignal} for the other stores. It fails on a node that is not
      * current, unless that node can do without the others.
      */
-    public CompletableFuture<Optional<String>> find(SignalAddress address, boolean strict) {
-        RequestQuery query =
-                new RequestQuery(
-                        RequestQuery.Kind.KEPT_SIGNAL,
-                        address.workflow(),
-                        Caller.NODE,
-                        address.name());
+    CompletableFuture<Optional<String>> find(SignalAddress address, boolean strict) {
+        RequestQuery query = RequestQuery.of(address);
         Set<String> unheard = new ConcurrentSkipListSet<>();
         // The replicated store comes last, since signals move there.
         return cluster.standing()
@@ -73,7 +63,8 @@ public final class SignalSearch {
                 .thenCompose(
                         kept ->
                                 kept
-                                        ? CompletableFuture.completedFuture(Optional.of(ON_ITS_WAY))
+                                        ? CompletableFuture.completedFuture(
+                                                Optional.of(StoreRoute.ON_ITS_WAY))
                                         : among(unheard, address, strict));
     }
 
@@ -81,7 +72,7 @@ public final class SignalSearch {
      * Answers {@link WorkflowPeers#keptEvent}. Without replicas, it fails on a node that is not
      * current.
      */
-    public CompletableFuture<Optional<String>> findEvent() {
+    CompletableFuture<Optional<String>> findEvent() {
         return replicated.replicas() > 1 || !awaitsAbsent
                 ? CompletableFuture.completedFuture(Optional.empty())
                 : cluster.standing()

@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.cluster;
+package io.mpreg.engine.rpc.remote;
 
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.Member;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * The answers to other nodes' questions about this node's requests. They run on workers, because
  * they may read storage.
  */
-final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
+public final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
     private static final Map<String, ?> YES = Map.of("found", true);
     private static final Map<String, ?> NO = Map.of();
 
@@ -31,7 +31,7 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
     private final Supplier<QueuedCalls> calls;
     private final ClientContext own;
 
-    QueryAnswers(OpenRequests requests, Supplier<QueuedCalls> calls, ClientContext own) {
+    public QueryAnswers(OpenRequests requests, Supplier<QueuedCalls> calls, ClientContext own) {
         this.requests = requests;
         this.calls = calls;
         this.own = own;
