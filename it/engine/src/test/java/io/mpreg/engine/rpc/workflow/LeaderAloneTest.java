@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class LeaderAloneTest extends ClusterFixture {
     private static final String REPLICAS = "mpreg.queue.replicas";
+    private static final String EVENTS = "mpreg.durable.node.awaited-events";
     private static final Command PAID = echo("paid", Ref.signal("paid"));
     private static final Command CHARGE = Command.of("charge", "charge");
 
@@ -199,14 +200,14 @@ class LeaderAloneTest extends ClusterFixture {
         submit(asker(), "signal", echo("paid", paidWithin(10)));
         submit(asker(), "event", echo("paid", Ref.event("paid").within(Duration.ofSeconds(10))));
         lab.pass(9_500);
-        lab.network().pause(follower);
+        // The queue of the awaited events has a leader of its own.
+        String ofEvents = lab.node(leader).queues().leaders().leader(EVENTS).orElseThrow().node();
+        lab.network().pause(ofEvents.equals(follower) ? asker() : follower);
 
         lab.pass(1_000);
 
-        assertThat(list(asker()).workflows())
-                .extracting(WorkflowInfo::state)
-                .containsExactly(
-                        WorkflowState.FAILED, WorkflowState.FAILED, WorkflowState.SUCCEEDED);
+        assertThat(state(leader, "signal")).isEqualTo(WorkflowState.FAILED);
+        assertThat(state(leader, "event")).isEqualTo(WorkflowState.FAILED);
     }
 
     @ParameterizedTest

@@ -2,7 +2,6 @@ package io.mpreg.engine.rpc.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.rpc.remote.RequestQuery;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
@@ -11,6 +10,7 @@ import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.rpc.graph.FailureType;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
 import io.mpreg.engine.rpc.provider.Invocation;
+import io.mpreg.engine.rpc.remote.RequestQuery;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.nio.charset.StandardCharsets;
