@@ -10,6 +10,7 @@ import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.rpc.graph.FailureType;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
 import io.mpreg.engine.rpc.provider.Invocation;
+import io.mpreg.engine.rpc.remote.RequestQuery;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.nio.charset.StandardCharsets;
