@@ -8,6 +8,7 @@ import io.mpreg.api.codec.mapping.MappingRules;
 import io.mpreg.api.codec.mapping.Property;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.edition.EditionOption;
+import io.mpreg.api.workflow.Stage;
 import io.mpreg.wire.rpc.FunctionSignature;
 import io.mpreg.wire.rpc.JsonKind;
 import java.lang.invoke.MethodType;
@@ -128,6 +129,7 @@ final class DeclaredFunctions {
         if (raw == void.class
                 || raw == Void.class
                 || raw == Payload.class
+                || raw == Stage.class
                 || rules.converter(type, true) != null) {
             return JsonKind.ANY;
         }

@@ -25,6 +25,7 @@ import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
+import io.mpreg.api.workflow.Stage;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.InjectionPoint;
@@ -63,6 +64,7 @@ public final class DeclaredPayloads {
                     Payload.class,
                     Value.class,
                     RpcResult.class,
+                    Stage.class,
                     RpcContext.class);
 
     /** A declaration, and whether the application has to read values as this type. */

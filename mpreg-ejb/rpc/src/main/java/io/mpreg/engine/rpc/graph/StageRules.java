@@ -59,13 +59,13 @@ public final class StageRules {
             Graph graph,
             ClientContext caller,
             List<String> ancestors) {
-        checkPaths(request, graph);
+        checkPaths(graph, has(request, caller, EditionOption.NO_DEAD_STEPS));
         if (ancestors.isEmpty() && !isUsedBy(graph)) {
             return;
         }
         boolean staged = graph.planningStep().isPresent();
         if ((staged || graph.hasChildren() || !ancestors.isEmpty())
-                && !(WorkflowOptions.has(request, EditionOption.UNDO_ON_PURPOSE)
+                && !(has(request, caller, EditionOption.UNDO_ON_PURPOSE)
                         && request.kind()
                                 .filter(kind -> !WorkflowFunctions.serves(kind))
                                 .isPresent())) {
@@ -85,6 +85,11 @@ public final class StageRules {
             }
             rules.check(step, graph);
         }
+    }
+
+    /* The request of a caller in this process gets the options of its edition only when it is stored. */
+    private static boolean has(RpcRequest request, ClientContext caller, EditionOption option) {
+        return WorkflowOptions.has(request, option) || caller.codec().edition().has(option);
     }
 
     /** Returns whether a graph has a step that only release 0.6 can run. */
@@ -227,7 +232,7 @@ public final class StageRules {
         var unused = GraphBuilder.of(settings, child, caller, lineage);
     }
 
-    private static void checkPaths(RpcRequest request, Graph graph) {
+    private static void checkPaths(Graph graph, boolean strict) {
         if (graph.commands().stream().allMatch(step -> step.conditions().isEmpty())) {
             return;
         }
@@ -253,6 +258,6 @@ public final class StageRules {
                             ? new BigDecimal(number.toString())
                             : operand;
                 },
-                WorkflowOptions.has(request, EditionOption.NO_DEAD_STEPS));
+                strict);
     }
 }
