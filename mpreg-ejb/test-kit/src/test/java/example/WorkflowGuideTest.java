@@ -22,12 +22,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** The code of the manual's page on workflows. */
@@ -157,21 +154,6 @@ public class WorkflowGuideTest {
 
     @Test
     void eachLineOfThePagesCodeIsHere() throws IOException {
-        String source =
-                Files.readString(Path.of("src/test/java/example/WorkflowGuideTest.java"))
-                        .replace("static class", "class");
-        String page = Files.readString(Path.of("../../docs/how-to/workflows.md"));
-        assertThat(
-                        Pattern.compile("(?s)```java(.*?)```")
-                                .matcher(page)
-                                .results()
-                                .flatMap(block -> block.group(1).lines()))
-                .isNotEmpty()
-                .allSatisfy(
-                        line ->
-                                assertThat(source)
-                                        .contains(
-                                                line.replaceAll("(//|\\*;|\\.\\.\\.).*", "")
-                                                        .strip()));
+        GuideCode.assertIsIn("workflows.md", WorkflowGuideTest.class);
     }
 }

@@ -3,6 +3,7 @@
   <persistence-unit name="shop">
     <jta-data-source>java:/jdbc/shop</jta-data-source>
     <class>example.PersistenceTest$Receipt</class>
+    <class>example.ProcessGuideTest$Note</class>
     <class>example.readme.Invoice</class>
     <class>example.readme.Order</class>
     <exclude-unlisted-classes/>

@@ -35,7 +35,8 @@ class GuideExamplesTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```java\\R(.*?)```");
 
     /* The build compiles and runs these in it/tutorial and in the test kit. */
-    private static final Set<String> RUN_ELSEWHERE = Set.of("arquillian.md", "test.md");
+    private static final Set<String> RUN_ELSEWHERE =
+            Set.of("arquillian.md", "processes.md", "test.md");
 
     private static final String IMPORTS =
             Stream.of(

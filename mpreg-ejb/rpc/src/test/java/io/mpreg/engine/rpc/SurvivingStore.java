@@ -42,6 +42,10 @@ public final class SurvivingStore implements QueueStore {
         return messages.size();
     }
 
+    long bytes() {
+        return messages.values().stream().mapToLong(message -> message.content().size()).sum();
+    }
+
     @Override
     public void recover(Recovery recovery) {
         queues.values().forEach(recovery::queue);

@@ -13,6 +13,7 @@ import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.wire.rpc.DeadSteps;
 import io.mpreg.wire.rpc.StagePlan;
 import io.mpreg.wire.rpc.StepTry;
+import io.mpreg.wire.rpc.TriggeredCalls;
 import io.mpreg.wire.rpc.WorkflowOptions;
 import io.mpreg.wire.text.LogText;
 import java.math.BigDecimal;
@@ -59,7 +60,10 @@ public final class StageRules {
             Graph graph,
             ClientContext caller,
             List<String> ancestors) {
-        checkPaths(graph, has(request, caller, EditionOption.NO_DEAD_STEPS));
+        // A listener copies the references of its workflow, but runs no step.
+        if (!request.kind().equals(Optional.of(WorkflowFunctions.LISTENER))) {
+            checkPaths(graph, has(request, caller, EditionOption.NO_DEAD_STEPS));
+        }
         if (ancestors.isEmpty() && !isUsedBy(graph)) {
             return;
         }
@@ -228,6 +232,12 @@ public final class StageRules {
                             + " workflows can be children of each other; use repeat for a loop");
         }
         IdRules.checkedRequestId(id);
+        if (TriggeredCalls.includes(child)) {
+            throw GraphBuilder.badGraph(
+                    step.name(),
+                    "args[0]",
+                    "its form is reserved for the calls that publications cause");
+        }
         child.kind().ifPresent(kind -> Signal.checkName("kind", kind));
         var unused = GraphBuilder.of(settings, child, caller, lineage);
     }

@@ -69,7 +69,9 @@ record Decisions(
         resident.retryAt = 0;
         for (int call : calls) {
             Fact.Pause pause = history.pause(call);
-            if (pause != null && !pause.obstacle()) {
+            if (FamilyNews.waits(history, call)) {
+                resident.news().add(call);
+            } else if (pause != null && !pause.obstacle()) {
                 writes.add(writer.decide(pause.ended(now)));
             }
         }

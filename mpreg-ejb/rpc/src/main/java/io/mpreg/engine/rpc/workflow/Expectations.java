@@ -14,11 +14,20 @@ import java.util.Set;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class Expectations {
-    private final Map<String, Map<WorkflowHandle, Runnable>> byTarget = new HashMap<>();
+    /** A workflow can await the end of its own child, and both of its steps need their wake-up. */
+    private record Waiter(WorkflowHandle workflow, boolean relative) {}
+
+    private final Map<String, Map<Waiter, Runnable>> byTarget = new HashMap<>();
     private final Map<WorkflowHandle, Set<String>> targets = new HashMap<>();
 
-    synchronized void add(String target, WorkflowHandle waiting, Runnable wake) {
-        byTarget.computeIfAbsent(target, any -> new LinkedHashMap<>(2)).put(waiting, wake);
+    void add(String target, WorkflowHandle waiting, Runnable wake) {
+        add(target, waiting, wake, false);
+    }
+
+    /** Adds a wait, perhaps that of a parent or a child. */
+    synchronized void add(String target, WorkflowHandle waiting, Runnable wake, boolean relative) {
+        byTarget.computeIfAbsent(target, any -> new LinkedHashMap<>(2))
+                .put(new Waiter(waiting, relative), wake);
         targets.computeIfAbsent(waiting, any -> new HashSet<>(2)).add(target);
     }
 
@@ -27,7 +36,8 @@ public final class Expectations {
             byTarget.computeIfPresent(
                     target,
                     (same, waiting) -> {
-                        waiting.remove(ended);
+                        waiting.remove(new Waiter(ended, false));
+                        waiting.remove(new Waiter(ended, true));
                         return waiting.isEmpty() ? null : waiting;
                     });
         }
@@ -35,7 +45,7 @@ public final class Expectations {
 
     /** Wakes those that wait for a workflow. */
     public void announce(String target) {
-        Map<WorkflowHandle, Runnable> waiting;
+        Map<Waiter, Runnable> waiting;
         synchronized (this) {
             waiting = byTarget.remove(target);
         }

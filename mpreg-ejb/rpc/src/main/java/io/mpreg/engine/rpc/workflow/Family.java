@@ -90,6 +90,7 @@ record Family(
      */
     CompletableFuture<TryEnd> run(List<Payload> args) {
         AtomicBoolean found = new AtomicBoolean(seen);
+        resident.news().remove(step.index());
         return store.services
                 .peers()
                 .thenComposeAsync(
@@ -136,8 +137,18 @@ record Family(
     }
 
     private CompletableFuture<Optional<WorkflowPosition>> position(WorkflowPeers peers, String id) {
-        store.services.expectations().add(id, resident, hurry);
+        store.services
+                .expectations()
+                .add(id, resident, wake(resident.news(), step.index(), hurry), true);
         return peers.position(id, store.services.own());
+    }
+
+    /* It is static, so that a wait does not keep the graph on the heap. */
+    private static Runnable wake(FamilyNews news, int call, Runnable hurry) {
+        return () -> {
+            news.add(call);
+            hurry.run();
+        };
     }
 
     private boolean isOwnChild(WorkflowPosition position) {
@@ -277,7 +288,7 @@ record Family(
                             throw MpregException.of(
                                     ErrorCode.CONFLICT,
                                     ended(state)
-                                            + " by an operator's decision, so undo its remaining steps by hand");
+                                            + " and cannot be undone any more; undo its remaining steps by hand");
                         },
                         store::onWorker);
     }

@@ -394,7 +394,10 @@ final class Workflow implements WorkflowView.Present {
         if (isBusy(plan.index())) {
             return;
         }
-        long due = view.nextTry(plan.index()).orElse(first);
+        long due =
+                FamilyNews.waits(history, plan.index())
+                        ? resident.news().nextLook(history, plan.index(), now)
+                        : view.nextTry(plan.index()).orElse(first);
         if (due > now) {
             dueAt(due);
         } else if (!store.records.isCurrent() || store.services.waiting().isFull()) {
@@ -483,7 +486,7 @@ final class Workflow implements WorkflowView.Present {
     private void pause(Fact.Pause pause, long now) {
         Fact.Pause earlier = history.pause(pause.call());
         resident.noteObstacle(pause.error().message());
-        if (pause.obstacle()) {
+        if (pause.obstacle() && !FamilyNews.isWait(history, pause)) {
             long first = pause.hold() == Fact.Hold.ANSWER ? FIRST_LOOK_MS : FIRST_PAUSE_MS;
             boolean looksFirst =
                     pause.hold() == Fact.Hold.ANSWER
@@ -494,7 +497,7 @@ final class Workflow implements WorkflowView.Present {
                             : now
                                     + Math.min(
                                             MAX_PAUSE_MS, Math.max(0, now - pause.until()) + first);
-        } else if (!history.isCommand(pause.call())) {
+        } else if (!pause.obstacle() && !history.isCommand(pause.call())) {
             store.services.counts().failedCompensations.increment();
         }
         // A function that stays away for a day costs one write.

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class WorkflowHandle {
 
     /** The approximate heap size with two facts, its alarm and its place in the index. */
-    static final int BYTES = 294;
+    static final int BYTES = 302;
 
     private static final long[] NO_FACTS = {};
     private static final Watch[] NO_WATCHES = {};
@@ -126,6 +126,7 @@ final class WorkflowHandle {
     private String obstacle = "";
     private RemainingCalls.@Nullable Group remaining;
     private boolean removed;
+    private @Nullable FamilyNews news;
 
     /** Null once the request is stored. */
     volatile @Nullable PendingStore storing;
@@ -168,6 +169,13 @@ final class WorkflowHandle {
     CompletableFuture<Void> stored() {
         PendingStore pending = storing;
         return pending == null ? CompletableFuture.completedFuture(null) : pending.stored;
+    }
+
+    synchronized FamilyNews news() {
+        if (news == null) {
+            news = new FamilyNews();
+        }
+        return news;
     }
 
     WorkflowPosition position() {
