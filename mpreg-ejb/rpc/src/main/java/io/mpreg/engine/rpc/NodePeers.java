@@ -134,4 +134,9 @@ record NodePeers(KeptCalls durable, LateTries tries, @Nullable ClusterRpc cluste
             RpcRequest request, UnaryOperator<StoredCall> asChild, ClientContext by) {
         return new ClientWorkflows(durable, cluster, by).submitChild(request, asChild);
     }
+
+    @Override
+    public boolean isAlone() {
+        return cluster == null;
+    }
 }

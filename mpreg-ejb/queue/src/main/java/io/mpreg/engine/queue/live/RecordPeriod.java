@@ -101,6 +101,12 @@ final class RecordPeriod implements RecordQueue {
         return write(ref, result -> store.finishInOrder(ref, level, result));
     }
 
+    @Override
+    public void removeLazily(long ref) {
+        Durability unforced = level == Durability.DISK ? Durability.OS : level;
+        var unused = write(ref, result -> store.finishInOrder(ref, unforced, result));
+    }
+
     private CompletableFuture<Long> write(long removed, Consumer<QueueStore.Progress> action) {
         if (!table.beginWrite(this)) {
             return CompletableFuture.failedFuture(over());

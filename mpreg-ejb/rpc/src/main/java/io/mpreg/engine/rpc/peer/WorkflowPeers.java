@@ -82,4 +82,7 @@ public interface WorkflowPeers {
     /** Stores a child, unless it is stored already. */
     CompletableFuture<?> submitChild(
             RpcRequest request, UnaryOperator<StoredCall> asChild, ClientContext by);
+
+    /** Returns whether the node has no cluster, so that no announcement gets lost. */
+    boolean isAlone();
 }

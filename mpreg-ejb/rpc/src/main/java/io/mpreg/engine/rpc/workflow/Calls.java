@@ -252,7 +252,8 @@ final class Calls {
                             services.requests()
                                     .selector()
                                     .noProviderMessage(plan.requirements(), resident.priority)));
-        } else if (plan.plans() && !runsStages()) {
+        } else if (plan.plans() && !services.peersSay(WorkflowPeers::runsStages)) {
+            // A node of 0.5.0 may have stored the workflow, as it cannot tell a planning step.
             endUncalled(
                     plan,
                     new CommandEnd.Failed(
@@ -271,11 +272,6 @@ final class Calls {
                             history.tries(plan.index()).attempts(),
                             terms(plan, from));
         }
-    }
-
-    /* A node of 0.5.0 may have stored the workflow, as it cannot tell a planning step. */
-    private boolean runsStages() {
-        return services.peers().thenApply(WorkflowPeers::runsStages).getNow(false);
     }
 
     private void endUncalled(CommandPlan plan, CommandEnd end) {

@@ -267,7 +267,18 @@ record Family(
                         SignalAddress.UNDO,
                         Payload.NULL,
                         Optional.empty());
-        return peers.deliver(undo, store.services.own()).thenCompose(taken -> waiting());
+        return peers.deliver(undo, store.services.own())
+                .thenCompose(
+                        taken -> {
+                            if (!taken) {
+                                throw MpregException.of(
+                                        ErrorCode.UNAVAILABLE,
+                                        "its child '"
+                                                + LogText.of(childId())
+                                                + "' cannot be stopped now");
+                            }
+                            return waiting();
+                        });
     }
 
     private CompletableFuture<CommandEnd> undoChild(WorkflowPeers peers) {

@@ -4,12 +4,14 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.engine.rpc.graph.StageRules;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.Waits;
 import java.util.BitSet;
 
 /**
  * The steps of one workflow that wait for a child or a parent, and should look again. A parent may
- * have a thousand, so an announcement wakes only its own step. All look from time to time, because
- * an announcement may get lost. It outlasts the activations of its workflow.
+ * have a thousand, so an announcement wakes only its own step. In a cluster all look from time to
+ * time, because an announcement of another node may get lost. It outlasts the activations of its
+ * workflow.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -43,11 +45,18 @@ final class FamilyNews {
         calls.clear(call);
     }
 
-    /** Returns the time at which a waiting call looks again. */
-    synchronized long nextLook(History history, int call, long now) {
+    /**
+     * Returns the time at which a waiting call looks again.
+     *
+     * @param alone whether the node has no cluster
+     */
+    synchronized long nextLook(History history, int call, long now, boolean alone) {
         if (now >= lookAt) {
             history.paused().forEach(calls::set);
-            lookAt = now + PAUSE_MS * (1 + calls.cardinality() / STEPS_PER_PAUSE);
+            lookAt =
+                    alone
+                            ? Waits.NEVER
+                            : now + PAUSE_MS * (1 + calls.cardinality() / STEPS_PER_PAUSE);
         }
         return calls.get(call) ? now : lookAt;
     }

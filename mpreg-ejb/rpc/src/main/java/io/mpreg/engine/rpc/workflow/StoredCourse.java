@@ -114,7 +114,7 @@ record StoredCourse(LoadedCall call, History history) {
         resident.shift = shift;
         for (long ref : obsolete) {
             resident.removeFact(ref);
-            store.discard(ref);
+            store.records.removeLazily(ref);
         }
         describe(resident, store);
     }

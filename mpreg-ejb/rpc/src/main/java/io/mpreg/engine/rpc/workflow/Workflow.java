@@ -27,6 +27,7 @@ import io.mpreg.engine.rpc.history.WorkflowView;
 import io.mpreg.engine.rpc.peer.SentSignal;
 import io.mpreg.engine.rpc.peer.SignalAddress;
 import io.mpreg.engine.rpc.peer.WorkflowCopy;
+import io.mpreg.engine.rpc.peer.WorkflowPeers;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.wire.rpc.TriggeredCalls;
@@ -396,7 +397,12 @@ final class Workflow implements WorkflowView.Present {
         }
         long due =
                 FamilyNews.waits(history, plan.index())
-                        ? resident.news().nextLook(history, plan.index(), now)
+                        ? resident.news()
+                                .nextLook(
+                                        history,
+                                        plan.index(),
+                                        now,
+                                        store.services.peersSay(WorkflowPeers::isAlone))
                         : view.nextTry(plan.index()).orElse(first);
         if (due > now) {
             dueAt(due);

@@ -15,6 +15,7 @@ import io.mpreg.engine.time.Timers;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 
 /**
  * The parts of a node that submitted requests use.
@@ -60,6 +61,11 @@ public record WorkflowServices(
     public CompletableFuture<Optional<String>> unarrivedStart(String id) {
         return outboxes.map(all -> all.starts().find(id, settings().outboxWait()))
                 .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+    }
+
+    /** Returns the answer of the peers; false until the node is assembled. */
+    boolean peersSay(Predicate<WorkflowPeers> question) {
+        return peers.thenApply(question::test).getNow(false);
     }
 
     void announce(String requestId) {

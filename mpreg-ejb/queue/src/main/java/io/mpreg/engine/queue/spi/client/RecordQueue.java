@@ -60,6 +60,14 @@ public interface RecordQueue {
      */
     CompletableFuture<?> remove(long ref);
 
+    /**
+     * Works like {@link #remove} for a record that may as well outlast a loss of power. The removal
+     * shares the force of a later write.
+     */
+    default void removeLazily(long ref) {
+        var unused = remove(ref);
+    }
+
     /** Returns the size of the largest payload that fits into a record beside 4 KiB of headers. */
     long maxBytes();
 
