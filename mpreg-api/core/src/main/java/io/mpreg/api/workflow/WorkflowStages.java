@@ -14,10 +14,16 @@ import java.util.Optional;
  * @param present the stage that runs, or in which the workflow has ended
  * @param parent the id of the workflow whose child it is
  * @param children those of the present round, in the order of their steps
+ * @param roundIsFinal whether only sleeps are left before a {@code repeat}, so that no step of the
+ *     present round is undone any more
  * @since 0.6
  */
 public record WorkflowStages(
-        List<Summary> trail, Summary present, Optional<String> parent, List<Child> children) {
+        List<Summary> trail,
+        Summary present,
+        Optional<String> parent,
+        List<Child> children,
+        boolean roundIsFinal) {
 
     public WorkflowStages {
         trail = List.copyOf(trail);
@@ -32,9 +38,15 @@ public record WorkflowStages(
      * @param round the number of its round from 1, which each {@code repeat} raises
      * @param stepCount the number of its steps
      * @param steps their names; of more than five, the first four and the last
+     * @param planningStep the name of its last step, if that plans the next stage
      */
     public record Summary(
-            int number, int round, Instant begunAt, int stepCount, List<String> steps) {
+            int number,
+            int round,
+            Instant begunAt,
+            int stepCount,
+            List<String> steps,
+            Optional<String> planningStep) {
         public Summary {
             steps = List.copyOf(steps);
         }

@@ -105,11 +105,13 @@ public record Round(
     }
 
     WorkflowStages.Summary summary(Part stage) {
+        List<Command> steps = commands.subList(stage.from, stage.to);
         return summary(
                 stage.number,
                 number(),
                 stage.begunAt,
-                commands.subList(stage.from, stage.to).stream().map(Command::name).toList());
+                steps.stream().map(Command::name).toList(),
+                steps.stream().filter(StagePlan::plans).map(Command::name).findAny());
     }
 
     /** Describes a workflow without stages, a parent or children. */
@@ -120,20 +122,22 @@ public record Round(
                         1,
                         1,
                         status.info().submittedAt().toEpochMilli(),
-                        status.steps().stream().map(WorkflowStatus.Step::name).toList()),
+                        status.steps().stream().map(WorkflowStatus.Step::name).toList(),
+                        Optional.empty()),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                false);
     }
 
     private static WorkflowStages.Summary summary(
-            int stage, int round, long begunAt, List<String> steps) {
+            int stage, int round, long begunAt, List<String> steps, Optional<String> planningStep) {
         List<String> shown = steps;
         if (steps.size() > SHOWN_STEPS) {
             shown = new ArrayList<>(steps.subList(0, SHOWN_STEPS - 1));
             shown.add(steps.getLast());
         }
         return new WorkflowStages.Summary(
-                stage, round, Instant.ofEpochMilli(begunAt), steps.size(), shown);
+                stage, round, Instant.ofEpochMilli(begunAt), steps.size(), shown, planningStep);
     }
 
     /**

@@ -279,7 +279,8 @@ public final class WorkflowView {
                                         new WorkflowStages.Child(
                                                 step.name(),
                                                 step.args().getFirst().text().orElseThrow()))
-                        .toList());
+                        .toList(),
+                history.openRound() > round.number());
     }
 
     /** Describes the commands as far as they are stored. */
