@@ -90,7 +90,7 @@ public final class StagePlan {
             if (json.isJson()
                     && Json.message(json.bytes(), CallWriter.ARGUMENTS) instanceof Map<?, ?> object
                     && object.get("commands") instanceof List) {
-                return CallReader.request(Fields.of(object));
+                return CallReader.request(new Fields(object, Fields.Source.CLIENT));
             }
         } catch (JsonException | MpregException e) {
             reason = String.valueOf(e.getMessage());
