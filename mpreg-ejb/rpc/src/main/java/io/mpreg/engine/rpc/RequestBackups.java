@@ -6,12 +6,14 @@ import io.mpreg.api.Payload;
 import io.mpreg.engine.rpc.archive.ArchiveBlock;
 import io.mpreg.engine.rpc.cluster.ClusterStores;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
+import io.mpreg.engine.rpc.graph.StageRules;
 import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.peer.MoveStep;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.SavedRequest;
 import io.mpreg.engine.rpc.spi.SessionRpc;
+import io.mpreg.engine.rpc.v050.OlderKeepers;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.wire.text.LogText;
 import java.util.List;
@@ -84,6 +86,24 @@ public final class RequestBackups {
                 .skip(1)
                 .map(SavedRequest.Part::payload)
                 .forEach(FactRecord::decode);
+    }
+
+    /**
+     * Returns whether a request is open, and has stages, children, a parent or joined paths. A node
+     * of 0.5.0 can keep the result of such a one, but cannot run it.
+     */
+    public static boolean needsStages(SavedRequest saved) {
+        if (saved.ended()) {
+            return false;
+        }
+        StoredCall call = StoredCall.read(saved.records().getFirst().payload());
+        return call.parent().isPresent()
+                || call.request().commands().stream().anyMatch(StageRules::isUsedBy);
+    }
+
+    /** Refuses for the time being while the cluster may have a node of 0.5.0. */
+    public void requireStages() {
+        cluster.ifPresent(stores -> OlderKeepers.requireStages(stores.releaseGate()));
     }
 
     /** Stores a request and lets it go on, unless the cluster knows its id. It may be repeated. */

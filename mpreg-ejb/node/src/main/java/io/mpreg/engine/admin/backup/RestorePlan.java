@@ -61,6 +61,9 @@ final class RestorePlan {
                 new QueueChoice(in.given().has("queues") ? in.given().texts("queues") : List.of());
         this.merge = in.given().flag("merge");
         this.all = choice.isAll();
+        if (all && backup.needsStages) {
+            in.node().rpc().backups().requireStages();
+        }
         List<String> chosen = choice.among(List.copyOf(backup.queues.keySet()));
         Map<String, String> renamed = in.given().object("rename").texts();
         renamed.forEach((from, to) -> checkRename(in, chosen, from, to));

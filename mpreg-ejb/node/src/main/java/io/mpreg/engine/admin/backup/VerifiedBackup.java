@@ -42,6 +42,9 @@ final class VerifiedBackup {
 
     long openWorkflows;
 
+    /** Whether a node of 0.5.0 could not run one of them. */
+    boolean needsStages;
+
     Optional<DefinitionsFile> definitions = Optional.empty();
     SavedRights rights = SavedRights.NONE;
 
@@ -78,6 +81,7 @@ final class VerifiedBackup {
                         for (SavedRequest saved : WorkflowBlocks.read(block)) {
                             RequestBackups.verify(saved);
                             openWorkflows += saved.ended() ? 0 : 1;
+                            needsStages |= RequestBackups.needsStages(saved);
                         }
                         block.fields()
                                 .object("counters")

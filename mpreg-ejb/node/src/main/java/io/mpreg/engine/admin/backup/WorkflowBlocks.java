@@ -8,12 +8,14 @@ import io.mpreg.engine.backup.BackupReader;
 import io.mpreg.engine.backup.BackupWriter;
 import io.mpreg.engine.rpc.RequestBackups;
 import io.mpreg.engine.rpc.spi.SavedRequest;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +29,15 @@ import java.util.function.Function;
  */
 final class WorkflowBlocks {
     private static final String FIELD = "workflows";
+    private static final String RECORDS = "records";
+
+    /**
+     * The name for the records of a workflow that release 0.5.0 cannot run. That release then finds
+     * none, and refuses the file. Otherwise it would take a first stage, and run a child as an
+     * orphan.
+     */
+    private static final String STAGED_RECORDS = "stagedRecords";
+
     private static final int MAX_PASSES = 3;
 
     /** An id that comes after all others. */
@@ -45,8 +56,23 @@ final class WorkflowBlocks {
     /** Returns those of a block, which may be of any kind. */
     static List<SavedRequest> read(BackupBlock block) {
         return block.kind() == BackupBlock.Kind.COUNTERS && block.count() > 0
-                ? block.fields().objects(FIELD).stream().map(SavedRequest.FORM::read).toList()
+                ? block.fields().objects(FIELD).stream().map(WorkflowBlocks::request).toList()
                 : List.of();
+    }
+
+    private static SavedRequest request(Fields saved) {
+        return SavedRequest.FORM.read(Fields.of(renamed(saved.fields(), STAGED_RECORDS, RECORDS)));
+    }
+
+    private static Map<?, ?> json(SavedRequest saved) {
+        Map<?, ?> json = SavedRequest.FORM.json(saved);
+        return RequestBackups.needsStages(saved) ? renamed(json, RECORDS, STAGED_RECORDS) : json;
+    }
+
+    private static Map<?, ?> renamed(Map<?, ?> object, String from, String to) {
+        Map<Object, Object> copy = new LinkedHashMap<>();
+        object.forEach((name, value) -> copy.put(name.equals(from) ? to : name, value));
+        return copy;
     }
 
     /**
@@ -88,7 +114,7 @@ final class WorkflowBlocks {
             List<?> fresh =
                     page.requests().stream()
                             .filter(one -> saved.add(one.id()))
-                            .map(SavedRequest.FORM::json)
+                            .map(WorkflowBlocks::json)
                             .toList();
             if (!fresh.isEmpty()) {
                 out.write(

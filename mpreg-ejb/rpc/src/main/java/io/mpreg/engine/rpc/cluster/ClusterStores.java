@@ -1,6 +1,7 @@
 package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.ReleaseGate;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
@@ -65,5 +66,9 @@ public final class ClusterStores {
                                                 || step.kind() == MoveStep.Kind.ADOPT
                                         ? replicated.send(step)
                                         : replicated.sendPatiently(step));
+    }
+
+    public ReleaseGate releaseGate() {
+        return cluster.releaseGate();
     }
 }

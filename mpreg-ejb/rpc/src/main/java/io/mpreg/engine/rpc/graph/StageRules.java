@@ -95,17 +95,19 @@ public final class StageRules {
     /** Returns whether a graph has a step that only release 0.6 can run. */
     public static boolean isUsedBy(Graph graph) {
         for (CommandPlan step : graph.commands()) {
-            if (step.plans()
-                    || step.is(WorkflowFunctions.EITHER)
-                    || isOfFamily(step.command().function())
-                    || step.command()
-                            .compensation()
-                            .filter(undo -> isOfFamily(undo.function()))
-                            .isPresent()) {
+            if (isUsedBy(step.command())) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Returns whether only release 0.6 can run a step. */
+    public static boolean isUsedBy(Command step) {
+        return StagePlan.plans(step)
+                || step.function().equals(WorkflowFunctions.EITHER)
+                || isOfFamily(step.function())
+                || step.compensation().filter(undo -> isOfFamily(undo.function())).isPresent();
     }
 
     /** Returns whether a function is a step between a parent and a child. */
