@@ -11,6 +11,7 @@ import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowOverview;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowReport;
+import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.admin.inquiry.Inquiry;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Submitted requests, with their steps and their results. */
 final class WorkflowResource {
@@ -82,10 +84,13 @@ final class WorkflowResource {
         // A status has the user's name, and permissions compare the stored name of an owner.
         String user = status.info().owner();
         String owner = user.equals(in.caller().principal()) ? in.caller().owner() : user;
+        // In a later round, the summary also has the functions of the first stage, which still
+        // count.
         boolean steerable =
                 (!status.state().isFinal() || status.info().stuck())
-                        && status.steps().stream()
-                                .map(step -> step.call().function())
+                        && Stream.concat(
+                                        status.info().functions().stream(),
+                                        status.steps().stream().map(step -> step.call().function()))
                                 .filter(
                                         function ->
                                                 status.info().functions().isEmpty()
@@ -97,7 +102,23 @@ final class WorkflowResource {
                                 in.given().flag("payload")
                                         ? report
                                         : report.withoutArguments(false)))
+                .with("stages", stages(in, status).map(WorkflowForms.STAGES_FORM::json))
                 .with("may", steerable ? List.of(Action.CANCEL.word()) : List.of());
+    }
+
+    /** Returns nothing for a workflow without a planning step, a parent or children. */
+    private static Optional<WorkflowStages> stages(Inquiry in, WorkflowStatus status) {
+        // Each of these needs a kind.
+        if (status.info().kind().isEmpty()) {
+            return Optional.empty();
+        }
+        return byId(in).perform(WorkflowForms.STAGES, id -> in.await(rpc(in).stagesAsync(id)))
+                .filter(
+                        stages ->
+                                stages.present().number() > 1
+                                        || stages.present().planningStep().isPresent()
+                                        || stages.parent().isPresent()
+                                        || !stages.children().isEmpty());
     }
 
     static Row result(Inquiry in) {

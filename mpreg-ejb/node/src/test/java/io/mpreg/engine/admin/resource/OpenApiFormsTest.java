@@ -8,6 +8,7 @@ import io.mpreg.api.federation.FederationPlan;
 import io.mpreg.api.monitor.HealthReport;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.api.stream.StreamInfo;
+import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.admin.Administration;
 import io.mpreg.engine.admin.inquiry.Curves;
@@ -93,7 +94,10 @@ class OpenApiFormsTest {
                 arguments("ScheduleDefinition", without(ScheduleForms.SPEC.names(), "schedule")),
                 arguments("Schedule", with(ScheduleForms.INFO, "bytes", "may")),
                 arguments("Workflow", with(WorkflowForms.INFO, "cause")),
-                arguments("WorkflowGraph", with(WorkflowForms.REPORT, "may")),
+                arguments("WorkflowGraph", with(WorkflowForms.REPORT, "stages", "may")),
+                arguments("WorkflowStages", WorkflowForms.STAGES_FORM.names()),
+                arguments("WorkflowStage", Form.of(WorkflowStages.Summary.class).names()),
+                arguments("WorkflowChild", Form.of(WorkflowStages.Child.class).names()),
                 arguments("Step", Form.of(WorkflowStatus.Step.class).names()),
                 arguments("StepCall", Form.of(WorkflowStatus.Call.class).names()),
                 arguments("Registry", ClusterForms.REGISTRY.reply().names()),
