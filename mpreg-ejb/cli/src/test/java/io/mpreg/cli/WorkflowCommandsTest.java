@@ -2,6 +2,8 @@ package io.mpreg.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.cli.terminal.Formats;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -238,5 +240,114 @@ class WorkflowCommandsTest extends ScriptedNode {
 
         assertThat(run(line.split(" ")).exit()).isZero();
         assertThat(requests.get(0)).startsWith("POST /mpreg/api/v1/workflows/r/" + verb + " ");
+    }
+
+    private static String step(String name, int level, String function, String state) {
+        return "{'name':'%s','level':%d,'call':{'function':'%s','state':'%s','failures':0,'arguments':'[1]'}}"
+                .formatted(name, level, function, state);
+    }
+
+    private static String child(String name, String state, String undo) {
+        return step(name, 1, "mpreg.workflow.child", state)
+                .replace(
+                        "}}",
+                        "},'compensation':{'function':'mpreg.workflow.undo-child','state':'"
+                                + undo
+                                + "','failures':0}}");
+    }
+
+    private static String stage(int number, int round, int count, String more) {
+        return "{'number':%d,'round':%d,'begunAt':'2020-01-15T12:00:00Z','stepCount':%d,%s}"
+                .formatted(number, round, count, more);
+    }
+
+    @Test
+    void stagesGroupTheStepsAndTheIdsOfChildrenAreWhole() {
+        environment.put("COLUMNS", "100");
+        String longId = "parcel-" + "9".repeat(100);
+        replies.add(
+                "{"
+                        + INFO
+                        + ",'steps':["
+                        + String.join(
+                                ",",
+                                step("s3-pick", 0, "orders.pick", "SUCCEEDED"),
+                                child("s4-a", "WAITING", "PENDING"),
+                                child("s4-b", "SUCCEEDED", "SUCCEEDED"),
+                                step("s4-bill", 2, "orders.bill", "PENDING"))
+                        + "],'stages':{'trail':["
+                        + stage(2, 1, 1000, "'steps':['s2-a','s2-b','s2-c','s2-d','s2-again']")
+                        + ","
+                        + stage(3, 2, 1, "'steps':['s3-pick']")
+                        + "],'present':"
+                        + stage(4, 2, 3, "'planningStep':'s4-bill'")
+                        + ",'parent':'batch\\u001b[2J','children':[{'step':'s4-a','requestId':'"
+                        + longId
+                        + "'},{'step':'s4-b','requestId':'b'}]}}");
+        String begun = Formats.time(Instant.parse("2020-01-15T12:00:00Z"));
+
+        assertThat(
+                        run("workflow", "info", "order-17")
+                                .out()
+                                .lines()
+                                .skip(2)
+                                .map(line -> line.replace(begun, "THEN").replaceAll(" +", " ")))
+                .containsExactly(
+                        "stage 4 in round 2, begun THEN, with the planning step s4-bill",
+                        "parent: batch\\u001b[2J",
+                        "",
+                        "Earlier stages:",
+                        "STAGE ROUND BEGUN STEPS",
+                        " 2 1 THEN s2-a, s2-b, s2-c, s2-d, 995 more, s2-again",
+                        " 3 2 THEN s3-pick",
+                        "",
+                        "STEP STATE FUNCTION FAILURES NEXT TRY AFTER",
+                        "-- stage 3",
+                        "s3-pick succeeded orders.pick 0 -",
+                        "-- stage 4",
+                        "s4-a waiting mpreg.workflow.child 0 -",
+                        "s4-b succeeded mpreg.workflow.child 0 -",
+                        " undo succeeded mpreg.workflow.undo-child 0 -",
+                        "s4-bill pending orders.bill 0 -",
+                        "",
+                        "Children: 1 waiting; 1 undone",
+                        "STEP STATE OF THE STEP CHILD",
+                        "s4-a waiting " + longId,
+                        "s4-b undone b");
+        assertThat(requests).hasSize(1);
+    }
+
+    @Test
+    void aChildWithoutAPlanningStepShowsItsParentAndNoStage() {
+        replies.add(
+                "{"
+                        + INFO
+                        + ",'steps':["
+                        + step("s2-pack", 0, "pack", "SUCCEEDED")
+                        + "],'stages':{'present':"
+                        + stage(1, 1, 1, "'steps':['s2-pack']")
+                        + ",'parent':'batch'}}");
+
+        assertThat(run("workflow", "info", "order-17").out())
+                .contains("parent: batch")
+                .doesNotContain("stage");
+    }
+
+    @Test
+    void theLatestStepOfANameIsLeftToTheNode() {
+        replies.add("{'done':2,'refused':0}");
+        replies.add("{'state':'WAITING'}");
+        replies.add("{'skipped':true}");
+
+        assertThat(
+                        run("workflow edit --kind plans --step latest:charge --set 0=1 -y"
+                                        .split(" "))
+                                .out())
+                .isEqualTo("2 done, 0 refused.");
+        assertThat(run("workflow skip plan-7 latest:sleep -y".split(" ")).out())
+                .isEqualTo("Skipped latest:sleep.");
+
+        assertThat(requests.getFirst()).contains("\"step\":\"latest:charge\"");
+        assertThat(requests.getLast()).contains("\"command\":\"latest:sleep\"");
     }
 }

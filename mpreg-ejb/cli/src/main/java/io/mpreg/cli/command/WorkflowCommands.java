@@ -28,6 +28,8 @@ import picocli.CommandLine.Parameters;
 /** The verbs of {@code workflow}. */
 @Command(name = "workflow", description = "Workflows: stored steps, which outlive their node.")
 public final class WorkflowCommands extends BaseCommand {
+    private static final String STEP =
+            "The name of the step, or latest:NAME for the last one of that name in any stage.";
 
     public WorkflowCommands(Connector connector) {
         super(connector);
@@ -85,7 +87,9 @@ public final class WorkflowCommands extends BaseCommand {
         }
     }
 
-    @Command(aliases = "show", description = "Shows a workflow with its graph and its errors.")
+    @Command(
+            aliases = "show",
+            description = "Shows a workflow with its stages, steps, children and errors.")
     void info(
             @Parameters(paramLabel = "ID") String id,
             @Option(
@@ -185,8 +189,7 @@ public final class WorkflowCommands extends BaseCommand {
             description = "Changes the arguments of a step that has not ended, and ends its pause.")
     void edit(
             @Mixin WorkflowChoice choice,
-            @Option(names = "--step", required = true, description = "The name of the step.")
-                    String step,
+            @Option(names = "--step", required = true, description = STEP) String step,
             @Option(
                             names = "--compensation",
                             description = "Concerns the call that undoes the step.")
@@ -235,8 +238,7 @@ public final class WorkflowCommands extends BaseCommand {
     @Command(description = "Says whether a step that was tried has had its effect, and so ends it.")
     void verdict(
             @Mixin WorkflowChoice choice,
-            @Option(names = "--step", required = true, description = "The name of the step.")
-                    String step,
+            @Option(names = "--step", required = true, description = STEP) String step,
             @Option(
                             names = "--compensation",
                             description = "Concerns the call that undoes the step.")
@@ -287,7 +289,7 @@ public final class WorkflowCommands extends BaseCommand {
     @Command(description = "Goes on without a step that waits, or gives up its compensation.")
     void skip(
             @Parameters(index = "0", paramLabel = "ID") String id,
-            @Parameters(index = "1", paramLabel = "STEP") String step,
+            @Parameters(index = "1", paramLabel = "STEP", description = STEP) String step,
             @Mixin LossConfirmation confirmation) {
         Optional<Boolean> compensating = isCompensating(id);
         String givesUp =

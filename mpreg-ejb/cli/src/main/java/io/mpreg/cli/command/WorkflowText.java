@@ -1,5 +1,6 @@
 package io.mpreg.cli.command;
 
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Table;
@@ -40,6 +41,7 @@ final class WorkflowText {
                     .text("value or error", row -> row.text("text"));
 
     private static final String UNDO = "  undo";
+    private static final String STAGE = "stage";
     private static final int NAMES_SHOWN = 5;
 
     private WorkflowText() {}
@@ -66,23 +68,30 @@ final class WorkflowText {
 
     /** Returns the steps, each below those that it follows, and then their errors in full. */
     static List<String> status(Row workflow, int width) {
+        StageText stages = new StageText(workflow);
         List<Row> rows = new ArrayList<>();
         List<String> errors = new ArrayList<>();
         List<Row> steps = new ArrayList<>(workflow.rows("steps"));
         steps.sort(Comparator.comparingDouble(step -> step.number("level")));
         for (Row step : steps) {
             String name = step.text("name");
-            rows.add(step.row("call").with("step", name).with("after", after(step)));
+            rows.add(
+                    step.row("call")
+                            .with("step", name)
+                            .with("after", after(step))
+                            .with(STAGE, stages.stageOf(step).orElse("")));
             addError(errors, name, step.row("call"));
             Row compensation = step.row("compensation");
-            if (!compensation.fields().isEmpty()) {
+            if (!compensation.fields().isEmpty() && !StageText.isIdle(compensation)) {
                 rows.add(compensation.with("step", UNDO));
                 addError(errors, "undo " + name, compensation);
             }
         }
-        List<String> lines = new ArrayList<>(heading(workflow));
+        List<String> lines = new ArrayList<>(heading(workflow, stages));
+        lines.addAll(stages.trail(width));
         lines.add("");
-        lines.addAll(STEPS.lines(rows, width));
+        lines.addAll(grouped(rows, STEPS.lines(rows, width)));
+        lines.addAll(stages.children(WorkflowText::state));
         if (!errors.isEmpty()) {
             lines.add("");
             lines.addAll(errors);
@@ -90,7 +99,22 @@ final class WorkflowText {
         return lines;
     }
 
-    private static List<String> heading(Row workflow) {
+    /** Puts a line before the first step of each stage. */
+    private static List<String> grouped(List<Row> rows, List<String> table) {
+        List<String> lines = new ArrayList<>(List.of(table.getFirst()));
+        String stage = "";
+        for (int i = 0; i < rows.size(); i++) {
+            String own = rows.get(i).text(STAGE);
+            if (!own.isEmpty() && !own.equals(stage)) {
+                stage = own;
+                lines.add("-- stage " + stage);
+            }
+            lines.add(table.get(i + 1));
+        }
+        return lines;
+    }
+
+    private static List<String> heading(Row workflow, StageText stages) {
         List<String> lines = new ArrayList<>();
         lines.add(workflow.text("requestId") + ": " + state(workflow));
         lines.add(
@@ -101,6 +125,7 @@ final class WorkflowText {
                         + workflow.text("node")
                         + ", timeline "
                         + workflow.text("correlationId"));
+        lines.addAll(stages.heading());
         addIfAny(lines, "", workflow.text("reason"));
         addIfAny(lines, "stays done: ", String.join(", ", workflow.texts("staysDone")));
         addIfAny(
@@ -116,8 +141,10 @@ final class WorkflowText {
                             + next.text("args"));
         }
         for (Row step : workflow.rows("steps")) {
-            // Only these tell the workflow and the name of a kept signal.
-            if (step.row("call").text("state").equals("WAITING")) {
+            // Only these tell the workflow and the name of a kept signal. Children have their own
+            // table.
+            if (step.row("call").text("state").equals("WAITING")
+                    && !step.row("call").text("function").equals(WorkflowFunctions.CHILD)) {
                 addIfAny(
                         lines,
                         "arguments of " + step.text("name") + ": ",
