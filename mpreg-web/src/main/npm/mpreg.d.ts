@@ -118,7 +118,7 @@ export type Options = {
     client?: string;
     /**
      * the release that the program was written for; "0.4" unless set. It sets the
-     * defaults of the next ten options, see docs/reference/editions.md
+     * defaults of the next eleven options, see docs/reference/editions.md
      */
     compatibility?: "0.2" | "0.3" | "0.4" | "0.5" | "0.6";
     /**
@@ -145,6 +145,10 @@ export type Options = {
      * whether a workflow's result stays for its whole time, however many others end
      */
     keepResults?: boolean;
+    /**
+     * whether a workflow is refused if a step needs conditions that exclude each other
+     */
+    noDeadSteps?: boolean;
     /**
      * whether the arguments of `invoke` are always data
      */
@@ -404,6 +408,36 @@ export type WorkflowInfo = {
     submittedAt: string;
     endedAt?: string;
 };
+export type WorkflowStage = {
+    number: number;
+    round: number;
+    begunAt: string;
+    stepCount: number;
+    steps: string[];
+    planningStep?: string;
+};
+export type WorkflowStages = {
+    /**
+     * up to ten stages before the present one, oldest first
+     */
+    trail: WorkflowStage[];
+    present: WorkflowStage;
+    /**
+     * the id of the workflow whose child it is
+     */
+    parent?: string;
+    /**
+     * those of the present round
+     */
+    children: {
+        step: string;
+        requestId: string;
+    }[];
+    /**
+     * whether no step of the present round is undone any more
+     */
+    roundIsFinal: boolean;
+};
 export type StepCall = {
     function: string;
     state: string;
@@ -551,13 +585,14 @@ export type Schedule = {
  * @typedef {object} Options
  * @property {string} [client] the name of the application, for the node
  * @property {"0.2"|"0.3"|"0.4"|"0.5"|"0.6"} [compatibility] the release that the program was written for; "0.4" unless set. It sets the
- *   defaults of the next ten options, see docs/reference/editions.md
+ *   defaults of the next eleven options, see docs/reference/editions.md
  * @property {boolean} [namesYield] whether a persistent name stops refusing publishers after a day without a subscriber
  * @property {boolean} [oneEventEach] whether consecutive steps that wait for the same pattern need an event each
  * @property {boolean} [strictIds] whether a workflow is refused while an absent node may have its id
  * @property {boolean} [stepTimeouts] whether a workflow's `timeoutMs` limits each step, and not all together
  * @property {boolean} [undoOnPurpose] whether a step that fails without a refusal is tried again and then waits for an operator
  * @property {boolean} [keepResults] whether a workflow's result stays for its whole time, however many others end
+ * @property {boolean} [noDeadSteps] whether a workflow is refused if a step needs conditions that exclude each other
  * @property {boolean} [typedReferences] whether the arguments of `invoke` are always data
  * @property {boolean} [longRetries] whether a message that a consumer, persistent subscriber or function by topic rejects gets 20 tries over a day
  * @property {boolean} [setAside] whether a message that a persistent subscriber keeps rejecting becomes a dead letter before the name is full
@@ -664,6 +699,15 @@ export type Schedule = {
  * @property {string} node
  * @property {string} submittedAt
  * @property {string} [endedAt]
+ */
+/** @typedef {{number: number, round: number, begunAt: string, stepCount: number, steps: string[], planningStep?: string}} WorkflowStage */
+/**
+ * @typedef {object} WorkflowStages
+ * @property {WorkflowStage[]} trail up to ten stages before the present one, oldest first
+ * @property {WorkflowStage} present
+ * @property {string} [parent] the id of the workflow whose child it is
+ * @property {{step: string, requestId: string}[]} children those of the present round
+ * @property {boolean} roundIsFinal whether no step of the present round is undone any more
  */
 /** @typedef {{function: string, state: string, failures: number, stuck: boolean, error?: string, dueAt?: string}} StepCall */
 /** @typedef {{name: string, level: number, dependsOn: string[], awaits: string[], call: StepCall, compensation?: StepCall}} Step */
@@ -969,6 +1013,8 @@ export declare class Mpreg {
             reason: string;
             steps: Step[];
         }) | undefined>;
+        /** @returns {Promise<WorkflowStages | undefined>} undefined if it is unknown; needs a node of 0.6.0 */
+        stages: () => Promise<WorkflowStages | undefined>;
         /** @returns {Promise<Result | undefined>} undefined until it has ended, and if it is unknown */
         result: () => Promise<Result | undefined>;
         /**

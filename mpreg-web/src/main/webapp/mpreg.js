@@ -62,6 +62,7 @@ const EDITION_OPTIONS = {
   setAside: [false, false, false, false, true],
   undoOnPurpose: [false, false, false, true, true],
   keepResults: [false, false, false, true, true],
+  noDeadSteps: [false, false, false, false, true],
   privateFunctions: [false, false, false, true, true],
 };
 /** Operations that carry commands. */
@@ -198,13 +199,14 @@ export function inOrder(...commands) {
  * @typedef {object} Options
  * @property {string} [client] the name of the application, for the node
  * @property {"0.2"|"0.3"|"0.4"|"0.5"|"0.6"} [compatibility] the release that the program was written for; "0.4" unless set. It sets the
- *   defaults of the next ten options, see docs/reference/editions.md
+ *   defaults of the next eleven options, see docs/reference/editions.md
  * @property {boolean} [namesYield] whether a persistent name stops refusing publishers after a day without a subscriber
  * @property {boolean} [oneEventEach] whether consecutive steps that wait for the same pattern need an event each
  * @property {boolean} [strictIds] whether a workflow is refused while an absent node may have its id
  * @property {boolean} [stepTimeouts] whether a workflow's `timeoutMs` limits each step, and not all together
  * @property {boolean} [undoOnPurpose] whether a step that fails without a refusal is tried again and then waits for an operator
  * @property {boolean} [keepResults] whether a workflow's result stays for its whole time, however many others end
+ * @property {boolean} [noDeadSteps] whether a workflow is refused if a step needs conditions that exclude each other
  * @property {boolean} [typedReferences] whether the arguments of `invoke` are always data
  * @property {boolean} [longRetries] whether a message that a consumer, persistent subscriber or function by topic rejects gets 20 tries over a day
  * @property {boolean} [setAside] whether a message that a persistent subscriber keeps rejecting becomes a dead letter before the name is full
@@ -322,6 +324,17 @@ export function inOrder(...commands) {
  * @property {string} node
  * @property {string} submittedAt
  * @property {string} [endedAt]
+ */
+
+/** @typedef {{number: number, round: number, begunAt: string, stepCount: number, steps: string[], planningStep?: string}} WorkflowStage */
+
+/**
+ * @typedef {object} WorkflowStages
+ * @property {WorkflowStage[]} trail up to ten stages before the present one, oldest first
+ * @property {WorkflowStage} present
+ * @property {string} [parent] the id of the workflow whose child it is
+ * @property {{step: string, requestId: string}[]} children those of the present round
+ * @property {boolean} roundIsFinal whether no step of the present round is undone any more
  */
 
 /** @typedef {{function: string, state: string, failures: number, stuck: boolean, error?: string, dueAt?: string}} StepCall */
@@ -506,12 +519,13 @@ function startsWorkflow(op, fields) {
 }
 
 /* Adds the options that differ from edition 0.4 to the request for a workflow, unless it has its own. */
-function withEdition(fields, { oneEventEach, strictIds, stepTimeouts, undoOnPurpose, keepResults }) {
+function withEdition(fields, { oneEventEach, strictIds, stepTimeouts, undoOnPurpose, keepResults, noDeadSteps }) {
   return {
     ...(oneEventEach ? {} : { oneEventEach }),
     ...(strictIds ? {} : { strictIds }),
     ...(undoOnPurpose ? { undoOnPurpose } : {}),
     ...(keepResults ? { keepResults } : {}),
+    ...(noDeadSteps && fields.commands?.some?.((command) => command?.when) ? { noDeadSteps } : {}),
     ...fields,
     ...(stepTimeouts ? {} : { headers: { ...fields.headers, "mpreg.client.compatibility": "0.2" } }),
   };
@@ -1218,6 +1232,8 @@ export class Mpreg {
     return {
       /** @returns {Promise<WorkflowInfo & {correlationId: string, reason: string, steps: Step[]} | undefined>} undefined if it is unknown */
       status: async () => (await ask("status")).workflow,
+      /** @returns {Promise<WorkflowStages | undefined>} undefined if it is unknown; needs a node of 0.6.0 */
+      stages: async () => (await ask("stages")).stages,
       /** @returns {Promise<Result | undefined>} undefined until it has ended, and if it is unknown */
       result: async () => {
         const reply = await ask("result");

@@ -179,6 +179,23 @@ test("a workflow of edition 0.5 is undone only on purpose, which an older node c
   assert.equal(await older.submit([command("a")], { undoOnPurpose: false, keepResults: false }), "r");
 });
 
+test("edition 0.6 asks for the refusal of dead steps, if a step has a condition", async () => {
+  const sent = async (compatibility, step) => {
+    const it = current({ "rpc.submit": () => ({ requestId: "r" }) });
+    await (await it.connect({ compatibility })).submit([command("a"), step]);
+    return it.of("rpc.submit")[0].noDeadSteps;
+  };
+  const conditional = command("b", { when: { field: "a", equals: 1 } });
+  assert.deepEqual([await sent("0.6", conditional), await sent("0.6", command("b")), await sent("0.5", conditional)], [true, undefined, undefined]);
+});
+
+test("the stages of a workflow are read by its id", async () => {
+  const it = current({ "rpc.stages": ({ requestId }) => (requestId === "r" ? { found: true, stages: { parent: "p" } } : { found: false }) });
+  const mpreg = await it.connect();
+  assert.equal((await mpreg.workflow("r").stages()).parent, "p");
+  assert.equal(await mpreg.workflow("other").stages(), undefined);
+});
+
 test("in edition 0.2 invoke passes references on", async () => {
   const it = current({ "rpc.call": () => ({ outcomes: { call: { status: "SUCCEEDED" } }, results: {} }) });
   await (await it.connect({ compatibility: "0.2" })).invoke("f", { $event: "paid" });
