@@ -16,7 +16,8 @@ export const actions = (show) => derived("", show, "actions");
 /** A column that is left out while no row has its field. */
 export const sparse = (column) => ({ ...column, sparse: true });
 
-export function Table({ columns: all, rows, empty = "None", sort, onSort }) {
+/** `group` returns the heading under which a row stands. */
+export function Table({ columns: all, rows, empty = "None", sort, onSort, group }) {
   const columns = all.filter((column) => !column.sparse || rows.some((row) => row[column.field]));
   const heading = ({ title, field, style }) => {
     const [first, second] = style === "number" ? [`-${field}`, field] : [field, `-${field}`];
@@ -24,12 +25,24 @@ export function Table({ columns: all, rows, empty = "None", sort, onSort }) {
     return html`<th class=${style} aria-sort=${order}>${onSort && field ? button(title, () => onSort(sort === first ? second : first)) : title}</th>`;
   };
   const cells = (row) => columns.map(({ field, show, style }) => html`<td class=${style}>${show(row[field], row)}</td>`);
+  const opening = (row, index) =>
+    group?.(row) &&
+    (index === 0 || group(rows[index - 1]) !== group(row)) &&
+    html`<tr><th scope="rowgroup" colspan=${columns.length}>${group(row)}</th></tr>`;
   if (!rows.length) return html`<div class="panel padded note">${empty}</div>`;
   return html`<div class="panel"><table>
     <thead><tr>${columns.map(heading)}</tr></thead>
-    <tbody>${rows.map((row) => html`<tr>${cells(row)}</tr>`)}</tbody>
+    <tbody>${rows.map((row, index) => html`${opening(row, index)}<tr>${cells(row)}</tr>`)}</tbody>
   </table></div>`;
 }
+
+/** Turns the pages of rows that the browser has whole. Pages count from 0. */
+export const Pager = ({ page, last, total, turn }) =>
+  last > 0 &&
+  html`<p class="bar">
+    ${page > 0 && button("Previous", () => turn(page - 1))}${page < last && button("Next", () => turn(page + 1))}
+    <span class="note">page ${page + 1} · ${number(total)} in all</span>
+  </p>`;
 
 /** A checkbox whose state is a parameter of the page's address. */
 export const toggle = (name, label) =>

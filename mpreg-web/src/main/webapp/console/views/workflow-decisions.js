@@ -19,11 +19,11 @@ function checked(json, what) {
 
 const body = (fields, values) => `${JSON.stringify(fields).slice(0, -1)}${values ? `,${values}` : ""}}`;
 
-function VerdictFields({ hasValue }) {
+function VerdictFields({ hasValue, mayBeDone = true }) {
   const [verdict, setVerdict] = useState("");
   return html`<label>Verdict<select name="decision" required onChange=${({ target }) => setVerdict(target.value)}>
       <option value="">Choose…</option>
-      <option value="DONE">Done: it has had its effect</option>
+      ${mayBeDone && html`<option value="DONE">Done: it has had its effect</option>`}
       <option value="NOT_DONE">Not done: it has had no effect</option>
     </select></label>
     ${hasValue && verdict === "DONE" && html`<label>Its value as JSON<textarea name="payload" rows="4" placeholder="null" /></label>`}`;
@@ -41,18 +41,25 @@ const editValues = (name, json) => `"${name}":${checked(json, "The arguments")}`
 const decide = ({ requestId }, { step, isUndo }, decision, values) =>
   request("POST", path`workflows/${requestId}/decide`, body({ decision, step: step.name, compensation: isUndo }, values)).then(() => null);
 
+function effectOfVerdict({ step, isUndo }, hasStopped) {
+  if (isUndo) return `If it is done, ${step.name} counts as undone. If not, ${step.name} stays done, and the workflow ends as failed.`;
+  if (!step.plans)
+    return "If it is done, the workflow takes your value as its answer. If not, the step fails, and those with a compensation are undone.";
+  return hasStopped
+    ? "The workflow has stopped, so no further stage begins in either case."
+    : "Only the application can plan the next stage, so the verdict can only be that it is not done. The step then fails, and the workflow stops.";
+}
+
 /** The action that ends a call, which has its `step` and `isUndo`. */
-export const verdict = (workflow, call) =>
-  action("Verdict", {
-    question: `Find out first whether ${call.function} has had its effect; it is not called again. ${
-      call.isUndo
-        ? `If it is done, ${call.step.name} counts as undone. If not, ${call.step.name} stays done, and the workflow ends as failed.`
-        : "If it is done, the workflow takes your value as its answer. If not, the step fails, and those with a compensation are undone."
-    }`,
-    fields: html`<${VerdictFields} hasValue=${!call.isUndo} />`,
+export function verdict(workflow, call) {
+  const hasStopped = !!workflow.cause;
+  return action("Verdict", {
+    question: `Find out first whether ${call.function} has had its effect; it is not called again. ${effectOfVerdict(call, hasStopped)}`,
+    fields: html`<${VerdictFields} hasValue=${!call.isUndo && !call.step.plans} mayBeDone=${!call.step.plans || hasStopped} />`,
     typeName: call.step.name,
     run: (given) => decide(workflow, call, given.decision, verdictValue(given)),
   });
+}
 
 /** The action that changes the arguments of a call. */
 export function edit(workflow, call) {
@@ -80,7 +87,10 @@ async function decideAll(fields, values) {
 /** The actions for all open workflows that a selection with a `kind` lists. */
 export function forAll(selection) {
   const all = `all ${selection.stuck ? "stuck" : "open"} workflows of the kind ${selection.kind} in this list`;
-  const which = () => [field("Step", "step", { required: true }), choice("Call", "call", ["the step", "its compensation"])];
+  const which = () => [
+    field("Step", "step", { required: true, placeholder: "NAME, or latest:NAME in whichever stage" }),
+    choice("Call", "call", ["the step", "its compensation"]),
+  ];
   const send = (decision, { step, call }, values) => decideAll({ ...selection, decision, step, compensation: call !== "the step" }, values);
   return html`<p class="bar">
     ${action("Retry all", { question: `Ends the pauses of ${all}.`, run: () => decideAll({ ...selection, decision: "TRY_NOW" }) })}

@@ -6,6 +6,7 @@ import { action } from "../ui/dialog.js";
 import { code } from "../ui/parts.js";
 import { messageBody } from "../ui/payload.js";
 import { derived, prose, Table, text } from "../ui/table.js";
+import { childLink, inWords } from "./workflow-stages.js";
 
 const TICKS = [0, 0.25, 0.5, 0.75, 1];
 
@@ -13,18 +14,25 @@ const triesOf = (call) => call?.tries ?? [];
 const allTries = (step) => [...triesOf(step.call), ...triesOf(step.compensation)];
 const subject = (wait) => html`${wait.signal ? "the signal" : "an event on"} ${code(wait.name)}`;
 
+/* The steps are those of one round, which may have begun years after the submission. Its first stage may have left the trail. */
+function roundBegunAt({ steps, stages, submittedAt }) {
+  if (!(stages?.present.round > 1)) return Date.parse(submittedAt);
+  const kept = [...stages.trail, stages.present].find(({ round }) => round === stages.present.round);
+  return steps.flatMap(allTries).reduce((first, one) => Math.min(first, Date.parse(one.startedAt)), Date.parse(kept.begunAt));
+}
+
 /* The time at which the last predecessor of a step has ended. */
-function reachedAt({ steps, submittedAt }, step) {
+function reachedAt({ steps }, step, start) {
   const before = new Set(step.dependsOn);
   // A skipped step has no time of its own.
   for (const skipped of steps.filter(({ call }) => call.state === "SKIPPED").sort((one, other) => other.level - one.level)) {
     if (before.has(skipped.name)) for (const name of skipped.dependsOn) before.add(name);
   }
   const ends = steps.filter(({ name }) => before.has(name)).map(({ call }) => triesOf(call).at(-1)?.endedAt);
-  return Math.max(...[submittedAt, ...ends].filter(Boolean).map(Date.parse));
+  return Math.max(start, ...ends.filter(Boolean).map(Date.parse));
 }
 
-function spans(workflow, step, now) {
+function spans(workflow, step, start, now) {
   const span = (what, style) => (one) => ({
     from: Date.parse(one.startedAt),
     to: one.endedAt ? Date.parse(one.endedAt) : now,
@@ -33,14 +41,14 @@ function spans(workflow, step, now) {
   });
   const tries = triesOf(step.call).map(span("try", "done"));
   const waited = tries[0]?.from ?? (step.call.state === "WAITING" ? now : Date.parse(step.waits?.at(-1)?.endedAt));
-  const from = reachedAt(workflow, step);
+  const from = reachedAt(workflow, step, start);
   const wait = waited > from ? [{ from, to: waited, style: "waiting", title: "waiting" }] : [];
   return [...wait, ...tries, ...triesOf(step.compensation).map(span("undo", "undone"))];
 }
 
 /** Draws some steps of a workflow. */
 export function TimeAxis({ workflow, steps, focus }) {
-  const start = Date.parse(workflow.submittedAt);
+  const start = roundBegunAt(workflow);
   // The browser's clock may be behind the node's.
   const known = workflow.steps.flatMap(allTries).reduce((last, one) => Math.max(last, Date.parse(one.endedAt ?? one.startedAt)), start + 1);
   const end = Math.max(known, workflow.endedAt ? Date.parse(workflow.endedAt) : Date.now());
@@ -48,7 +56,7 @@ export function TimeAxis({ workflow, steps, focus }) {
   const bar = ({ from, to, style, title }) =>
     html`<i class=${style} style=${{ left: share(from - start), width: share(to - from) }} title=${`${title} · ${duration(Math.max(0, to - from))}`} />`;
   const lane = (step) =>
-    html`<span class=${step.name === focus ? "" : "note"} title=${step.name}>${step.name}</span><div class="lane">${spans(workflow, step, end).map(bar)}</div>`;
+    html`<span class=${step.name === focus ? "" : "note"} title=${step.name}>${step.name}</span><div class="lane">${spans(workflow, step, start, end).map(bar)}</div>`;
   return html`<div class="time-axis" role="img" aria-label="The tries of the steps over time">
     ${steps.map(lane)}<span />
     <div class="ticks note">${TICKS.map((tick) => html`<span>${duration(tick * (end - start))}</span>`)}</div><span />
@@ -82,7 +90,7 @@ export function OpenWaits({ workflow }) {
 }
 
 const TRIES = [
-  text("Try of", "function", code),
+  derived("Try of", (tried) => tried.words ?? code(tried.function)),
   text("Started", "startedAt", time),
   derived("Took", ({ startedAt, endedAt }) => (endedAt ? duration(Date.parse(endedAt) - Date.parse(startedAt)) : "runs"), "number"),
   text("Node", "node"),
@@ -90,14 +98,18 @@ const TRIES = [
 ];
 
 /** Shows the payloads and the tries of a step. */
-export function StepDetails({ step: { name, call, compensation, waits = [] } }) {
+export function StepDetails({ step }) {
+  const { name, call, compensation, waits = [] } = step;
   const payloads = [
+    ["Child", childLink(step)],
     ["Arguments", call.arguments],
-    ["Result", call.result],
+    [step.plans ? "Plan" : "Result", call.result],
     ["Arguments of the undo", compensation?.arguments],
     ["Received", list(waits.filter((wait) => wait.messageId).map((wait) => `${wait.name} at ${time(wait.endedAt)}`))],
   ].filter(([, value]) => value);
-  const rows = [call, compensation].flatMap((one) => triesOf(one).map((tried) => ({ ...tried, function: one.function })));
+  const rows = [call, compensation].flatMap((one) =>
+    triesOf(one).map((tried) => ({ ...tried, function: one.function, words: inWords(step, one) })),
+  );
   return html`<section aria-label="Details of the step">
     <h2>Step ${code(name)}</h2>
     <div class="payloads">${payloads.map(([label, value]) => html`<span class="note">${label}</span><code>${value}</code>`)}</div>

@@ -5,10 +5,11 @@ import { html, useState } from "../preact.js";
 import { go, href, setQuery } from "../route.js";
 import { CommandGraph } from "../ui/command-graph.js";
 import { confirmed } from "../ui/dialog.js";
-import { button, code, link, Notice, onSubmit, Resource, state, tone } from "../ui/parts.js";
-import { actions, derived, List, numeric, prose, Table, text } from "../ui/table.js";
+import { code, link, Notice, onSubmit, Resource, state, tone } from "../ui/parts.js";
+import { actions, derived, List, numeric, Pager, prose, Table, text } from "../ui/table.js";
 import { edit, forAll, verdict } from "./workflow-decisions.js";
 import { OpenWaits, StepDetails, TimeAxis } from "./workflow-history.js";
+import { awaitsParent, Children, inWords, ownFunction, ParentNotice, Stages, withStages } from "./workflow-stages.js";
 
 const STATES = ["WAITING", "RUNNING", "COMPENSATING", "SUCCEEDED", "FAILED", "COMPENSATED", "CANCELLED"];
 const CAUSES = ["DECLINED", "EXPIRED", "BROKEN"];
@@ -119,22 +120,46 @@ function asCommand(step) {
   const undo = isUndoing(step) && step.compensation;
   const latest = undo || step.call;
   const isUndone = undo?.state === "SUCCEEDED";
-  const undoing = isUndone ? "undone" : undo ? `undo ${progress(undo)}` : step.compensation && "can be undone";
+  const undoing = isUndone
+    ? "undone"
+    : undo
+      ? `undo ${progress(undo)}`
+      : step.compensation && (step.child ?? (step.final ? "final" : "can be undone"));
   return {
     ...step,
     done: step.call.state === "SUCCEEDED",
     notable: calls(step).some((call) => URGENCY.slice(0, -1).some((test) => test(call))),
     status: latest.stuck ? "STUCK" : !isUndone && latest.state,
     faint: isUndone || /^(PENDING|SKIPPED|CANCELLED)$/.test(latest.state),
-    lines: [step.call.function, standing(step) || caption(step), undoing].filter(Boolean),
+    lines: [
+      inWords(step, step.call) ?? step.call.function,
+      standing(step) || caption(step),
+      step.plans ? "plans the next stage" : undoing,
+    ].filter(Boolean),
   };
 }
 
-function skip(workflow, { name }, call) {
+function meaningOfSkip(step, call, compensating) {
+  const { name, child } = step;
+  if (compensating) {
+    const stops = child ? `the workflow waits no longer for its child ${child}` : `${call.function} is not tried again`;
+    return `Gives up undoing ${name}: ${stops}, and whatever ${name} has done stays until you undo it by hand. The other compensations go on, and the workflow ends as failed.`;
+  }
+  if (child) return `Goes on without waiting for the child ${child}. The child is not stopped, and this workflow never undoes it.`;
+  if (ownFunction(call) === "await-parent") return "Ends this child as succeeded now. Its parent cannot undo its steps after that.";
+  if (inWords(step, call) === "sleep") return `Ends ${name} now, and goes on.`;
+  const omitted = ownFunction(call) ? "" : `${call.function} is not called, `;
+  return `Goes on without ${name}: ${omitted}the step counts as succeeded with the value null, and it is never undone. An earlier try may have had its effect.`;
+}
+
+/* A loop that never waits is held before its planning step is tried. */
+const isHeldLoop = (step, call) => step.plans && isHeld(call) && call.failures === 0 && call.error?.startsWith("MPREG-1429");
+const takesVerdict = (step, call) => !ownFunction(call) && !isHeldLoop(step, call);
+
+function skip(workflow, step, call) {
+  const { name } = step;
   const compensating = workflow.state === "COMPENSATING";
-  const meaning = compensating
-    ? `Gives up undoing ${name}: ${call.function} is not tried again, and whatever ${name} has done stays until you undo it by hand. The other compensations go on, and the workflow ends as failed.`
-    : `Goes on without ${name}: ${call.function} is not called, the step counts as succeeded with the value null, and it is never undone. An earlier try may have had its effect.`;
+  const meaning = meaningOfSkip(step, call, compensating);
   return confirmed(
     "Skip",
     meaning,
@@ -150,18 +175,27 @@ function stepColumns(workflow, focus, select) {
       : html`<button class="name" title=${step.name} aria-pressed=${step.name === focus} onClick=${() => select(step.name)}>${step.name}</button>`;
   // A compensation that waits for its turn is not due yet.
   const decisions = (row) => [
-    row.state === "RETRYING" && verdict(workflow, row),
+    row.state === "RETRYING" && takesVerdict(row.step, row) && verdict(workflow, row),
     (row.state === "RETRYING" || (row.step.name === focus && /^(PENDING|WAITING)$/.test(row.state))) &&
-      !row.function.startsWith("mpreg.workflow.") &&
+      takesVerdict(row.step, row) &&
       !row.step.awaitsVerdict &&
       edit(workflow, row),
-    (row.state === "RETRYING" || (row.state === "WAITING" && !row.isUndo)) && skip(workflow, row.step, row),
+    (row.state === "RETRYING" || (row.state === "WAITING" && !row.isUndo)) && !row.step.plans && skip(workflow, row.step, row),
   ];
-  const stateOf = (row) => (row.isUndo || !standing(row.step) ? condition(row) : html`<b class="warn">${standing(row.step)}</b>`);
+  const stateOf = (row) => {
+    if (row.isUndo) return row.step.final ? html`<span class="note">not due any more</span>` : condition(row);
+    return standing(row.step) ? html`<b class="warn">${standing(row.step)}</b>` : condition(row);
+  };
+  const functionOf = (row) => {
+    const said = inWords(row.step, row);
+    return said
+      ? html`<span title=${row.function}>${said}</span>`
+      : html`${code(row.function)}${row.step.plans && html` <span class="note">· plans</span>`}`;
+  };
   return [
     derived("Step", name),
     derived("State", stateOf, "whole"),
-    text("Function", "function", code),
+    derived("Function", functionOf),
     derived("After", ({ step, isUndo }) => !isUndo && some([...step.awaits, ...step.dependsOn]), "words"),
     numeric("Failures", "failures", (failures) => number(failures || undefined)),
     text("Next try", "dueAt", time),
@@ -171,7 +205,7 @@ function stepColumns(workflow, focus, select) {
       (error, row) =>
         error && html`<span class=${row.state === "SUCCEEDED" ? "note" : ""} title=${error}>${shortened(error, ERROR_LENGTH)}</span>`,
     ),
-    actions((row) => workflow.may.includes("cancel") && !workflow.endedAt && decisions(row)),
+    actions((row) => workflow.may.includes("cancel") && !workflow.endedAt && !(row.isUndo && row.step.final) && decisions(row)),
   ];
 }
 
@@ -179,36 +213,54 @@ function stepColumns(workflow, focus, select) {
 function Steps({ workflow, focus, chosen, select }) {
   const [wanted, setWanted] = useState("");
   const [turned, turn] = useState({});
-  const searched = (step) => [step.name, ...calls(step).flatMap((call) => [call.function, words(call.state), progress(call), call.error])];
+  const searched = (step) => [
+    step.name,
+    step.child,
+    ...calls(step).flatMap((call) => [call.function, inWords(step, call), words(call.state), progress(call), call.error]),
+  ];
   const steps = workflow.steps.filter((step) => !wanted || list(searched(step)).toLowerCase().includes(wanted));
   const pageOf = (index) => Math.floor(Math.max(0, index) / STEPS_PER_PAGE);
   const last = pageOf(steps.length - 1);
   const view = `${chosen} ${wanted}`;
   const page = Math.min(last, turned[view] ?? pageOf(steps.findIndex(({ name }) => name === focus)));
   const shown = steps.slice(page * STEPS_PER_PAGE, (page + 1) * STEPS_PER_PAGE);
-  const rows = shown.flatMap((step) => calls(step).map((call) => ({ ...call, step, isUndo: call !== step.call })));
+  // Every child has the same undo, which matters only once it is due.
+  const listed = (step) => (step.child && !isUndoing(step) ? [step.call] : calls(step));
+  const rows = shown.flatMap((step) => listed(step).map((call) => ({ ...call, step, isUndo: call !== step.call })));
   const onInput = ({ target }) => setWanted(target.value.trim().toLowerCase());
   return html`<section aria-label="Steps">
     <h2>Steps</h2>
     ${workflow.steps.length > STEPS_PER_PAGE && html`<p class="bar"><input type="search" aria-label="Filter steps" placeholder="Part of a name, state or error" onInput=${onInput} /></p>`}
     <${TimeAxis} workflow=${workflow} steps=${shown} focus=${focus} />
-    <${Table} columns=${stepColumns(workflow, focus, select)} rows=${rows} empty="Nothing matches the filter" />
-    ${
-      last > 0 &&
-      html`<p class="bar">
-      ${page > 0 && button("Previous", () => turn({ [view]: page - 1 }))}${page < last && button("Next", () => turn({ [view]: page + 1 }))}
-      <span class="note">page ${page + 1} · ${number(steps.length)} in all</span>
-    </p>`
-    }
+    <${Table} columns=${stepColumns(workflow, focus, select)} rows=${rows} empty="Nothing matches the filter"
+      group=${({ step }) => step.stage && `Stage ${number(step.stage)}`} />
+    <${Pager} page=${page} last=${last} total=${steps.length} turn=${(to) => turn({ [view]: to })} />
   </section>`;
 }
 
 function verdictOn(workflow, step) {
   const call = calls(step).find((one) => one.stuck);
-  return verdict(workflow, { ...call, step, isUndo: call !== step.call });
+  return takesVerdict(step, call) && verdict(workflow, { ...call, step, isUndo: call !== step.call });
 }
 
-function controls({ requestId, state, steps, endedAt }) {
+function effectOfCancel({ steps, stages }) {
+  const undone =
+    steps.some((step) => step.compensation) && !stages?.roundIsFinal
+      ? "Running steps with a compensation may end. Then each step that has succeeded is undone, if it has a compensation."
+      : "The steps that have succeeded are not undone.";
+  return [
+    "No further step starts.",
+    undone,
+    stages?.present.round > 1 && "Earlier rounds stay done.",
+    stages?.children.length > 0 && !stages.roundIsFinal && "Its children are cancelled and undone too.",
+    stages?.parent && `The step of its parent ${stages.parent} then fails, which stops the parent.`,
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+function controls(workflow) {
+  const { requestId, state, steps, endedAt } = workflow;
   const post = (verb) => () => request("POST", path`workflows/${requestId}/${verb}`);
   if (endedAt) {
     return [
@@ -217,26 +269,27 @@ function controls({ requestId, state, steps, endedAt }) {
     ];
   }
   const retrying = steps.flatMap(calls).filter((call) => call.state === "RETRYING");
-  const undone = steps.some((step) => step.compensation)
-    ? "Running steps with a compensation may end. Then each step that has succeeded is undone, if it has a compensation."
-    : "The steps that have succeeded are not undone.";
   return [
     retrying.length > 0 &&
       confirmed(
         "Retry now",
-        `Ends the pause before the next try of ${some([...new Set(retrying.map((call) => call.function))])}.`,
+        steps.some((step) => isHeldLoop(step, step.call))
+          ? "Lets the loop run as many stages again without a wait."
+          : `Ends the pause before the next try of ${some([...new Set(retrying.map((call) => call.function))])}.`,
         post("retry"),
       ),
-    state !== "COMPENSATING" && confirmed("Cancel the workflow", `No further step starts. ${undone}`, post("cancel")),
+    state !== "COMPENSATING" && !awaitsParent(workflow) && confirmed("Cancel the workflow", effectOfCancel(workflow), post("cancel")),
   ];
 }
 
 export function Workflow({ name, query }) {
   const select = (step) => setQuery({ step });
   const view = (report) => {
-    const workflow = marked(report);
+    const workflow = withStages(marked(report));
     const { steps, stuck, reason, trouble, remedy, endedAt } = workflow;
-    if (steps.length === 0) return html`<p class="bar"><span>${condition(workflow)}</span><span class="note">${reason}</span></p>`;
+    if (steps.length === 0) {
+      return html`<p class="bar"><span>${condition(workflow)}</span><span class="note">${reason}</span></p><${Stages} workflow=${workflow} />`;
+    }
     const commands = steps.map(asCommand);
     const focus = commands.find((command) => command.name === query.step) ?? mostUrgent(commands);
     const held = steps.filter((step) => calls(step).some((call) => call.stuck));
@@ -246,6 +299,7 @@ export function Workflow({ name, query }) {
         ${stuck && html`<${Notice}><b>Stuck${held.length > 0 && ` at ${some(heldUp)}`}</b>${trouble && `: ${trouble}`}<br />${sentence(remedy)}<//>`}
         ${reason && reason !== trouble && html`<${Notice} level=${tone(workflow.state) === "bad" ? "bad" : "warn"}>${shortened(reason, ERROR_LENGTH)}<//>`}
         ${report.staysDone && html`<${Notice} level="warn">Stays done, and is not undone: <b>${some(report.staysDone)}</b><//>`}
+        <${ParentNotice} workflow=${workflow} />
       </div>
       <p class="bar">
         <span>${condition(workflow)}</span><a href=${href("events", workflow.correlationId)}>Timeline</a>
@@ -253,8 +307,10 @@ export function Workflow({ name, query }) {
         ${workflow.may.includes("cancel") && [held.length === 1 && verdictOn(workflow, held[0]), controls(workflow)]}
         <span class="note">${workflow.kind && `${workflow.kind} · `}${workflow.owner && `${workflow.owner} `}on ${workflow.node} · ${time(workflow.submittedAt)} · ${age(workflow)}</span>
       </p>
+      <${Stages} workflow=${workflow} />
       <${OpenWaits} workflow=${workflow} />
       <${CommandGraph} label="Steps" commands=${commands} focus=${focus} onSelect=${select} />
+      <${Children} workflow=${workflow} condition=${condition} />
       <${Steps} workflow=${workflow} focus=${focus?.name} chosen=${query.step} select=${select} />
       ${focus && html`<${StepDetails} step=${focus} />`}`;
   };
