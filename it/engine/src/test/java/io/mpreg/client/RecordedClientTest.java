@@ -53,6 +53,7 @@ import io.mpreg.api.schedule.OverlapPolicy;
 import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.schedule.ScheduleInfo;
 import io.mpreg.api.schedule.ScheduleSpec;
+import io.mpreg.api.spi.FlowHost;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.Publication;
@@ -73,6 +74,8 @@ import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.api.workflow.Retry;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.wire.rpc.StagePlan;
+import io.mpreg.wire.rpc.StepTry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -565,6 +568,15 @@ class RecordedClientTest {
                         rpc.decideAll(
                                 WorkflowQuery.all().kind("none"),
                                 Decision.argument("pay", 1, null)));
+        log.call("stages", () -> FlowHost.of(rpc).stages("saga"));
+        log.call("stages", () -> FlowHost.of(rpc).stages("none"));
+        log.call(
+                "checkPlan",
+                () -> {
+                    FlowHost.of(rpc)
+                            .checkPlan(StagePlan.END, new StepTry.Planning(2, 9, List.of("saga")));
+                    return true;
+                });
         recording.compare();
     }
 

@@ -47,6 +47,7 @@ class WorkflowPermissionsTest {
                 peer,
                 """
                 %1$s rpc.status 'requestId':'w'
+                %1$s rpc.stages 'requestId':'w'
                 %1$s rpc.result 'requestId':'w'
                 %2$s rpc.retry 'requestId':'w'
                 %2$s rpc.decide 'requestId':'w','decision':'EDIT','step':'a','args':[2]
