@@ -1,0 +1,21 @@
+package io.mpreg.it.probe.stages;
+
+import io.mpreg.api.rpc.MpregService;
+import java.util.List;
+
+import io.mpreg.api.workflow.Stage;
+
+/** The steps of a workflow that counts down, then packs some lines, and then ships in a child. */
+@MpregService("deliveries")
+public interface Deliveries {
+
+    Stage countDown(String order, int left);
+
+    String pack(String line);
+
+    Stage ship(String order, List<String> packed);
+
+    void label(String parcel);
+
+    void unlabel(String parcel);
+}
