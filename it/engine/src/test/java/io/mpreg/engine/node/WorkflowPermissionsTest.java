@@ -91,6 +91,7 @@ class WorkflowPermissionsTest {
         WirePeer page = node.connect("pat", "mpreg-public-page");
 
         expect(page, "1403 rpc.workflows");
+        expect(page, "1403 rpc.checkPlan 'payload':{'commands':[]},'plans':{'stage':2,'room':9}");
         expect(page, "1403 rpc.decideAll 'kind':'k','decision':'TRY_NOW'");
         steers(page, "1403", "1403");
     }

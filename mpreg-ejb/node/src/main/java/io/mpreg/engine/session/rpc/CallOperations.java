@@ -3,6 +3,7 @@ package io.mpreg.engine.session.rpc;
 import static io.mpreg.engine.gate.Action.CALL;
 import static io.mpreg.engine.gate.Action.CANCEL;
 import static io.mpreg.engine.gate.Action.MONITOR;
+import static io.mpreg.engine.gate.Action.REGISTER;
 import static io.mpreg.engine.session.core.BreakerRule.UNLESS_FORCED;
 import static io.mpreg.engine.session.core.Threading.READER;
 import static io.mpreg.engine.session.core.Threading.WORKER;
@@ -58,9 +59,10 @@ public final class CallOperations {
                                         : rpc.cancelAsync(one.requestId()));
         rows.addAsync(WorkflowForms.STATUS, CALL, WORKER, SessionRpc::reportAsync);
         rows.addAsync(WorkflowForms.STAGES, CALL, WORKER, SessionRpc::stagesAsync);
+        // Only a provider plans, and the answer tells about the deployed methods.
         rows.add(
                 WorkflowForms.CHECK_PLAN,
-                CALL,
+                REGISTER,
                 WORKER,
                 (rpc, one) -> {
                     rpc.checkPlan(one.payload(), one.plans());
