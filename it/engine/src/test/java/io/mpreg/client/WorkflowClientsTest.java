@@ -1,27 +1,17 @@
 package io.mpreg.client;
 
-import io.mpreg.api.workflow.Stage;
-import io.mpreg.api.workflow.Flow;
-import io.mpreg.wire.rpc.StagePlan;
-import io.mpreg.api.spi.FlowHost;
-import java.util.List;
-import io.mpreg.wire.rpc.StepHandler;
-import io.mpreg.api.workflow.WorkflowStages;
-import io.mpreg.api.edition.EditionOption;
-import io.mpreg.wire.rpc.StepTry;
-import io.mpreg.api.Headers;
-import io.mpreg.api.spi.PlanningCall;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRefusalException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.Command;
@@ -31,13 +21,18 @@ import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.spi.FlowHost;
+import io.mpreg.api.spi.PlanningCall;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.workflow.Decision;
 import io.mpreg.api.workflow.EndTarget;
+import io.mpreg.api.workflow.Flow;
 import io.mpreg.api.workflow.Retry;
+import io.mpreg.api.workflow.Stage;
 import io.mpreg.api.workflow.StopCause;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowReport;
+import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.client.connection.ClientSettings;
@@ -47,9 +42,13 @@ import io.mpreg.engine.session.spi.Dialect;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.ThreadTimers;
+import io.mpreg.wire.rpc.StagePlan;
+import io.mpreg.wire.rpc.StepHandler;
+import io.mpreg.wire.rpc.StepTry;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -239,31 +238,57 @@ public class WorkflowClientsTest {
         Awaitility.await().pollInterval(Duration.ofMillis(5)).until(condition);
     }
 
-
     @ParameterizedTest
     @ValueSource(strings = {"SHARED", "JSON", "BINARY"})
     void aPlanIsCheckedByTheNodeAndBecomesTheNextStage(String way) throws Exception {
         MpregClient client = client(way);
         CompletableFuture<RpcResult> end = new CompletableFuture<>();
-        client.topics().<RpcResult>subscribe("ends", RpcResult.class, one -> end.complete(one.body()));
-        Callable<Stage> planner = () -> {
-            Flow next = client.workflows().next();
-            var unused = next.sleep(Duration.ofMillis(1));
-            return next.last();
-        };
-        client.rpc().register(FunctionSpec.named("plan"), StepHandler.of(call -> null, terms -> call -> PlanningCall.run(terms.plans().orElseThrow(), planner)));
-        RpcRequest request = RpcRequest.of(Command.of("plan", "plan").resources(StagePlan.REPEAT)).kind("k").onEnd(EndTarget.topic("ends"));
+        client.topics()
+                .<RpcResult>subscribe("ends", RpcResult.class, one -> end.complete(one.body()));
+        Callable<Stage> planner =
+                () -> {
+                    Flow next = client.workflows().next();
+                    var unused = next.sleep(Duration.ofMillis(1));
+                    return next.last();
+                };
+        client.rpc()
+                .register(
+                        FunctionSpec.named("plan"),
+                        StepHandler.of(
+                                call -> null,
+                                terms ->
+                                        call ->
+                                                PlanningCall.run(
+                                                        terms.plans().orElseThrow(), planner)));
+        RpcRequest request =
+                RpcRequest.of(Command.of("plan", "plan").resources(StagePlan.REPEAT))
+                        .kind("k")
+                        .onEnd(EndTarget.topic("ends"));
 
-        String id = client.rpc().submit(request.headers(Headers.NONE.with(EditionOption.UNDO_ON_PURPOSE.key(), "true")));
+        String id =
+                client.rpc()
+                        .submit(
+                                request.headers(
+                                        Headers.NONE.with(
+                                                EditionOption.UNDO_ON_PURPOSE.key(), "true")));
 
         assertThat(end.get().state()).isEqualTo(WorkflowState.SUCCEEDED);
         WorkflowStages stages = client.workflows().stages(id).orElseThrow();
-        assertThat(stages.trail()).singleElement().extracting(WorkflowStages.Summary::planningStep).isEqualTo(Optional.of("plan"));
+        assertThat(stages.trail())
+                .singleElement()
+                .extracting(WorkflowStages.Summary::planningStep)
+                .isEqualTo(Optional.of("plan"));
         assertThat(stages.present().steps()).containsExactly("s2-sleep");
         assertThat(stages.present().round()).isEqualTo(2);
         assertThat(client.workflows().stages("none")).isEmpty();
-        Payload unnumbered = StagePlan.write(List.of(Command.of("a", "mpreg.echo")), Codecs.plain());
-        assertThatThrownBy(() -> FlowHost.of(client.rpc()).checkPlan(unnumbered, new StepTry.Planning(2, 9, List.of(id))))
+        Payload unnumbered =
+                StagePlan.write(List.of(Command.of("a", "mpreg.echo")), Codecs.plain());
+        assertThatThrownBy(
+                        () ->
+                                FlowHost.of(client.rpc())
+                                        .checkPlan(
+                                                unnumbered,
+                                                new StepTry.Planning(2, 9, List.of(id))))
                 .hasMessageContaining("it must begin with 's2-'");
     }
 }

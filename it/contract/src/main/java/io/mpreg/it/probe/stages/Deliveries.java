@@ -1,9 +1,8 @@
 package io.mpreg.it.probe.stages;
 
 import io.mpreg.api.rpc.MpregService;
-import java.util.List;
-
 import io.mpreg.api.workflow.Stage;
+import java.util.List;
 
 /** The steps of a workflow that counts down, then packs some lines, and then ships in a child. */
 @MpregService("deliveries")

@@ -1,19 +1,18 @@
 package io.mpreg.it.probe.stages;
 
-import io.mpreg.api.rpc.MpregProvider;
-import java.util.concurrent.LinkedBlockingQueue;
-import jakarta.enterprise.context.ApplicationScoped;
-import java.util.List;
-import java.util.Locale;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.rpc.MpregProvider;
 import io.mpreg.api.rpc.MpregServices;
-import java.util.stream.Stream;
-
+import io.mpreg.api.workflow.Flow;
 import io.mpreg.api.workflow.Stage;
 import io.mpreg.api.workflow.Step;
-import io.mpreg.api.workflow.Flow;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Locale;
 import java.util.Queue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
 
 /** Provides the steps, and notes their calls. */
 @ApplicationScoped
@@ -42,7 +41,8 @@ public class DeliveryBean implements Deliveries {
         if (left > 0) {
             return next.repeat(steps::countDown, order, left - 1);
         }
-        List<Step<String>> lines = Stream.of("a", "b", "c").map(line -> next.call(steps::pack, line).after()).toList();
+        List<Step<String>> lines =
+                Stream.of("a", "b", "c").map(line -> next.call(steps::pack, line).after()).toList();
         return next.then(steps::ship, order, next.all(lines));
     }
 
