@@ -47,6 +47,7 @@ class WorkflowPermissionsTest {
                 peer,
                 """
                 %1$s rpc.status 'requestId':'w'
+                %1$s rpc.stages 'requestId':'w'
                 %1$s rpc.result 'requestId':'w'
                 %2$s rpc.retry 'requestId':'w'
                 %2$s rpc.decide 'requestId':'w','decision':'EDIT','step':'a','args':[2]
@@ -90,6 +91,7 @@ class WorkflowPermissionsTest {
         WirePeer page = node.connect("pat", "mpreg-public-page");
 
         expect(page, "1403 rpc.workflows");
+        expect(page, "1403 rpc.checkPlan 'payload':{'commands':[]},'plans':{'stage':2,'room':9}");
         expect(page, "1403 rpc.decideAll 'kind':'k','decision':'TRY_NOW'");
         steers(page, "1403", "1403");
     }
