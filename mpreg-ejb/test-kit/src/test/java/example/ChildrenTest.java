@@ -80,6 +80,7 @@ class ChildrenTest extends StageFixture {
         assertThat(calls).containsExactlyInAnyOrder("own", "a", "b", "bill");
         assertThat(states("p", "a", "b")).containsOnly(WorkflowState.SUCCEEDED);
         assertThat(stages("a").parent()).contains("p");
+        assertThat(result("a").results()).containsOnlyKeys("make");
         assertThat(alerts("workflow_stuck")).isEmpty();
     }
 

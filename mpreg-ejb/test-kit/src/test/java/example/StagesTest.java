@@ -389,6 +389,30 @@ class StagesTest extends StageFixture {
     }
 
     @Test
+    void aVerdictOnTheLatestStepOfANameCanBeRepeatedAfterTheEnd() {
+        start(1);
+        before =
+                what -> {
+                    if (what.equals("b")) {
+                        throw new IllegalStateException();
+                    }
+                };
+        plan(
+                "o",
+                (next, number, given) -> {
+                    next.call(work::make, number == 1 ? "a" : "b");
+                    return number == 1 ? next.then(work::plan, 2, given) : next.last();
+                });
+
+        for (int time = 0; time < 2; time++) {
+            assertThat(mpreg().rpc().decide("o", Decision.done("latest:make", "by hand"))).isTrue();
+            pass(ofSeconds(2));
+        }
+
+        assertThat(result("o").result("s3-make").as(String.class)).isEqualTo("by hand");
+    }
+
+    @Test
     void anEditOfACompensationOutlastsLaterStages() {
         start(1);
         plan(

@@ -317,19 +317,19 @@ public final class GraphBuilder {
     private void linkStages() {
         int first = 0;
         for (int i = 0; i < commands.size(); i++) {
-            if (first > 0 && needs.get(i).ceiling(first - 1) == null) {
-                addEdge(first - 1, i);
-            }
-            if (StagePlan.plans(commands.get(i))
-                    || commands.get(i).function().equals(WorkflowFunctions.AWAIT_PARENT)) {
-                for (int earlier = first; earlier < i; earlier++) {
-                    int last = i;
-                    if (dependants.get(earlier).stream().noneMatch(next -> next <= last)) {
-                        addEdge(earlier, i);
-                    }
+            int step = i;
+            boolean endsStage =
+                    StagePlan.plans(commands.get(step))
+                            || commands.get(step).function().equals(WorkflowFunctions.AWAIT_PARENT);
+            for (int earlier = first; endsStage && earlier < step; earlier++) {
+                if (dependants.get(earlier).stream().noneMatch(next -> next <= step)) {
+                    addEdge(earlier, step);
                 }
-                first = i + 1;
             }
+            if (first > 0 && needs.get(step).ceiling(first - 1) == null) {
+                addEdge(first - 1, step);
+            }
+            first = endsStage ? step + 1 : first;
         }
     }
 

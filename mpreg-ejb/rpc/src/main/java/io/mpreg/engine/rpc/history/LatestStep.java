@@ -1,9 +1,8 @@
 package io.mpreg.engine.rpc.history;
 
 import io.mpreg.engine.rpc.graph.CommandPlan;
-import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.wire.rpc.StagePlan;
-import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The name {@code latest:NAME}, by which an alert or a decision means a step in whichever stage
@@ -19,13 +18,15 @@ public final class LatestStep {
         return PREFIX + StagePlan.plainName(call.name());
     }
 
-    /** Returns the index of the step with its own name, or of the last one with such a name. */
-    public static Optional<Integer> find(Graph graph, String name) {
+    /**
+     * Returns the own name of the step that a name means.
+     *
+     * @param steps the names of a round's steps, in their order
+     */
+    public static String resolve(String name, Stream<String> steps) {
         return name.startsWith(PREFIX)
-                ? graph.commands().reversed().stream()
-                        .filter(step -> nameOf(step).equals(name))
-                        .findFirst()
-                        .map(CommandPlan::index)
-                : Optional.ofNullable(graph.indexes().get(name));
+                ? steps.filter(step -> name.equals(PREFIX + StagePlan.plainName(step)))
+                        .reduce(name, (earlier, later) -> later)
+                : name;
     }
 }

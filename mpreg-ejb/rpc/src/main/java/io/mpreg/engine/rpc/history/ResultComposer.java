@@ -8,6 +8,7 @@ import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
@@ -153,13 +154,29 @@ public final class ResultComposer {
         return new RpcResult(
                 plain.requestId(),
                 plain.correlationId(),
-                plain.results(),
+                resultsOf(plain),
                 plain.outcomes(),
                 plain.successRate(),
                 plain.intermediate(),
                 plain.summary(),
                 state,
                 undone);
+    }
+
+    /* The wait for the parent follows the last steps of a child, whose values are its results. */
+    private Map<String, Value> resultsOf(RpcResult plain) {
+        if (graph.commands().isEmpty()
+                || !graph.commands().getLast().is(WorkflowFunctions.AWAIT_PARENT)) {
+            return plain.results();
+        }
+        Map<String, Value> results = new LinkedHashMap<>();
+        for (int step : graph.commands().getLast().dependencies()) {
+            String name = history.plan(step).name();
+            Objects.requireNonNull(plain.outcomes().get(name))
+                    .value()
+                    .ifPresent(value -> results.put(name, value));
+        }
+        return results;
     }
 
     private CommandOutcome outcome(CommandPlan plan, BitSet fitting) {

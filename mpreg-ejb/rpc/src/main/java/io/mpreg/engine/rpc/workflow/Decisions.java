@@ -282,7 +282,13 @@ record Decisions(
     }
 
     private CommandPlan callOf(EncodedDecision decision) {
-        Integer step = LatestStep.find(history.graph, decision.step()).orElse(null);
+        Integer step =
+                history.graph
+                        .indexes()
+                        .get(
+                                LatestStep.resolve(
+                                        decision.step(),
+                                        history.graph.commands().stream().map(CommandPlan::name)));
         if (step == null) {
             throw MpregException.of(
                     ErrorCode.NOT_FOUND,

@@ -20,6 +20,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.archive.EndedWorkflow;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
+import io.mpreg.engine.rpc.history.LatestStep;
 import io.mpreg.engine.rpc.history.Previews;
 import io.mpreg.engine.rpc.history.ResultComposer;
 import io.mpreg.engine.rpc.history.Round;
@@ -207,7 +208,10 @@ public final class WorkflowQueries {
                 result == null
                         ? null
                         : (verdict.compensation() ? result.compensations() : result.outcomes())
-                                .get(verdict.step());
+                                .get(
+                                        LatestStep.resolve(
+                                                verdict.step(),
+                                                result.outcomes().keySet().stream()));
         if (outcome != null) {
             StepEnd.of(
                             outcome.error(),
