@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -146,9 +147,11 @@ abstract class StageFixture {
         }
     }
 
-    void start(int nodes) {
+    void start(int nodes, Class<?>... others) {
         CURRENT.set(this);
-        cluster = TestCluster.start(nodes, keys, Worker.class, Leaving.class);
+        Stream<Class<?>> beans =
+                Stream.concat(Stream.of(Worker.class, Leaving.class), Stream.of(others));
+        cluster = TestCluster.start(nodes, keys, beans.toArray(Class<?>[]::new));
         // A proxy only names the methods here, so it serves for all nodes.
         work = MpregServices.proxy(cluster.client(), Work.class);
     }

@@ -22,6 +22,7 @@ import io.mpreg.api.queue.pull.BrowseSpec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.FlowHost;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.topic.CopyOptions;
@@ -37,9 +38,11 @@ import io.mpreg.client.link.Link;
 import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
+import io.mpreg.wire.rpc.WorkflowPositions;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +50,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,7 +68,9 @@ class OlderNodeTest {
     private volatile String unanswered = "";
     private volatile Runnable cut = () -> {};
 
-    /** A node that confirms every request. */
+    private volatile Function<Map<?, ?>, Map<String, Object>> replies = request -> Map.of();
+
+    /** A node that confirms every request for which the test has no reply. */
     private final class Node implements Connector {
         @Override
         public CompletionStage<Link> open(Link.Inbound to) {
@@ -75,7 +81,11 @@ class OlderNodeTest {
                         public void send(byte[] frame) {
                             Map<?, ?> request = (Map<?, ?>) Json.parse(frame);
                             asked.add(request.get("op"));
-                            if (!unanswered.equals(request.get("op"))) {
+                            Map<String, Object> reply = new HashMap<>(replies.apply(request));
+                            if (!reply.isEmpty()) {
+                                reply.put("id", request.get("id"));
+                                to.frame(Json.write(reply));
+                            } else if (!unanswered.equals(request.get("op"))) {
                                 to.frame(
                                         Json.write(
                                                 Map.of(
@@ -119,6 +129,43 @@ class OlderNodeTest {
                         ClientThreads.own(),
                         new ApplicationCodec.Unbound(new PayloadCodec()))
                 .start();
+    }
+
+    private static Map<String, Object> error(String code, Map<String, Object> details) {
+        return Map.of("op", "error", "code", code, "message", "no", "details", details);
+    }
+
+    private static Map<String, Object> status(String state) {
+        return Map.of(
+                "op",
+                "ok",
+                "workflow",
+                Map.of("requestId", "w", "state", state, "submittedAt", "2026-01-01T00:00:00Z"));
+    }
+
+    @Test
+    void aNodeThatTellsNoPositionsIsAskedForEachStatus() {
+        Map<String, Map<String, Object>> byId =
+                Map.of(
+                        "open", status("WAITING"),
+                        "done", status("SUCCEEDED"),
+                        "hidden", error("MPREG-1403", Map.of()));
+        replies =
+                request ->
+                        request.get("op").equals("rpc.positions")
+                                ? error("MPREG-1400", Map.of("field", "op"))
+                                : byId.getOrDefault(
+                                        String.valueOf(request.get("requestId")), Map.of());
+        try (RemoteMpregClient client = connect(ClientSettings.of("test"))) {
+            assertThat(
+                            FlowHost.of(client.rpc())
+                                    .positions(List.of("hidden", "open", "done", "none")))
+                    .isEqualTo(
+                            new WorkflowPositions(
+                                    Map.of("open", 0),
+                                    List.of("done", "none"),
+                                    Map.of("hidden", "MPREG-1403")));
+        }
     }
 
     @Test

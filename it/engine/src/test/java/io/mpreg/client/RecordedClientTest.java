@@ -53,6 +53,7 @@ import io.mpreg.api.schedule.OverlapPolicy;
 import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.schedule.ScheduleInfo;
 import io.mpreg.api.schedule.ScheduleSpec;
+import io.mpreg.api.spi.FlowHost;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.Publication;
@@ -565,6 +566,7 @@ class RecordedClientTest {
                         rpc.decideAll(
                                 WorkflowQuery.all().kind("none"),
                                 Decision.argument("pay", 1, null)));
+        log.call("positions", () -> FlowHost.of(rpc).positions(List.of("saga", "none")));
         recording.compare();
     }
 

@@ -74,6 +74,9 @@ class WorkflowPermissionsTest {
         assertThat(page).containsEntry("workflows", List.of());
         assertThat(((Map<?, ?>) page.get("counts")).values()).noneMatch(count -> !count.equals(0L));
         steers(bob, "1403", "1403");
+        WireJson.has(
+                bob.ok("rpc.positions", "'requestIds':['w','none']"),
+                "'open':{},'ended':['none'],'failed':{'w':'MPREG-1403'}");
     }
 
     @Test

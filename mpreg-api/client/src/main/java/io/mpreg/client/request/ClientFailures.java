@@ -77,11 +77,16 @@ public final class ClientFailures {
 
     /** Returns the failure of such an operation, with the remedy if the node does not know it. */
     public static MpregException ofNewOperation(String op, MpregException failure) {
-        return failure instanceof MpregRequestException
-                        && "op".equals(failure.details().get("field"))
+        return isUnknownOperation(failure)
                 ? MpregRequestException.field(
                         "op", "the node is too old for '" + op + "'; upgrade the node")
                 : failure;
+    }
+
+    /** Returns whether a request has failed because the node does not know its operation. */
+    public static boolean isUnknownOperation(MpregException failure) {
+        return failure instanceof MpregRequestException
+                && "op".equals(failure.details().get("field"));
     }
 
     /** Adds the caller's stack trace to a failure. */

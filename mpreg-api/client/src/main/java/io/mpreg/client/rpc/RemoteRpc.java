@@ -1,5 +1,6 @@
 package io.mpreg.client.rpc;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Registration;
@@ -44,7 +45,9 @@ import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.StepTry;
 import io.mpreg.wire.rpc.WorkflowForms;
+import io.mpreg.wire.rpc.WorkflowPositions;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -289,5 +292,32 @@ public final class RemoteRpc implements RpcClient, FlowHost, ArrivedRequests {
     @Override
     public Optional<WorkflowStages> stages(String requestId) {
         return connection.call(WorkflowForms.STAGES, requestId);
+    }
+
+    @Override
+    public WorkflowPositions positions(List<String> requestIds) {
+        try {
+            return connection.call(WorkflowForms.POSITIONS, new WorkflowForms.Ids(requestIds));
+        } catch (MpregRequestException e) {
+            if (!ClientFailures.isUnknownOperation(e)) {
+                throw e;
+            }
+            return positionsByStatus(requestIds);
+        }
+    }
+
+    /* A node of 0.5.0 knows no such question, and beside it no workflow has stages. */
+    private WorkflowPositions positionsByStatus(List<String> requestIds) {
+        WorkflowPositions.Builder all = new WorkflowPositions.Builder();
+        for (String id : new LinkedHashSet<>(requestIds)) {
+            try {
+                status(id)
+                        .ifPresentOrElse(
+                                status -> all.known(id, status.state(), 0), () -> all.unknown(id));
+            } catch (MpregException e) {
+                all.failed(id, e);
+            }
+        }
+        return all.build();
     }
 }

@@ -7,10 +7,13 @@ import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.wire.rpc.StepTry;
+import io.mpreg.wire.rpc.WorkflowPositions;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * A client of RPC, as the builder of a workflow needs it. Applications do not use it.
+ * A client of RPC, as the builder of a workflow and the provider of its steps need it. Applications
+ * do not use it.
  *
  * @since 0.5
  */
@@ -49,4 +52,12 @@ public interface FlowHost {
      * @since 0.6
      */
     Optional<WorkflowStages> stages(String requestId);
+
+    /**
+     * Returns how far up to {@link WorkflowPositions#MAX_IDS} workflows have come. An id that fails
+     * does not fail the others.
+     *
+     * @since 0.6
+     */
+    WorkflowPositions positions(List<String> requestIds);
 }

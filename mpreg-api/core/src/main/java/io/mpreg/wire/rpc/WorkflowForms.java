@@ -89,6 +89,12 @@ public final class WorkflowForms {
                                 stages.ifPresent(one -> out.put("stages", STAGES_FORM.json(one)));
                             }));
 
+    /** The request of {@link #POSITIONS}. */
+    public record Ids(List<String> requestIds) {}
+
+    public static final Operation<Ids, WorkflowPositions> POSITIONS =
+            Operation.of("rpc.positions", Form.of(Ids.class), Form.of(WorkflowPositions.class));
+
     /** The request of {@link #CHECK_PLAN}. */
     public record Planned(Payload payload, StepTry.Planning plans) {}
 

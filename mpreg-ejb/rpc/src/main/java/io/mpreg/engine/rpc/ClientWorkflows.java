@@ -40,12 +40,15 @@ import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.rpc.EncodedDecision;
 import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.WorkflowForms;
+import io.mpreg.wire.rpc.WorkflowPositions;
 import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.RefusalKind;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -93,6 +96,61 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                 Optional.empty(),
                 () -> CompletableFuture.completedFuture(own().position(id, caller.permissions())),
                 others -> others.position(id, caller));
+    }
+
+    /** Asks for all ids side by side, so that a silent node costs only one wait. */
+    CompletableFuture<WorkflowPositions> positions(List<String> ids) {
+        if (ids.size() > WorkflowPositions.MAX_IDS) {
+            throw MpregRequestException.field(
+                    "requestIds",
+                    "it has %d ids, at most %d are allowed"
+                            .formatted(ids.size(), WorkflowPositions.MAX_IDS));
+        }
+        CompletableFuture<WorkflowPositions.Builder> all =
+                CompletableFuture.completedFuture(new WorkflowPositions.Builder());
+        for (String id : new LinkedHashSet<>(ids)) {
+            all =
+                    all.thenCombine(
+                            entryOf(id),
+                            (answers, entry) -> {
+                                entry.accept(answers);
+                                return answers;
+                            });
+        }
+        return all.thenApply(WorkflowPositions.Builder::build);
+    }
+
+    private CompletableFuture<Consumer<WorkflowPositions.Builder>> entryOf(String id) {
+        return CompletableFuture.completedFuture(id)
+                .thenCompose(any -> positionInAnyRelease(requireShort("requestIds", id)))
+                .handle(
+                        (position, failure) ->
+                                answers -> {
+                                    if (failure != null) {
+                                        answers.failed(id, OpenRequest.failure(failure));
+                                    } else {
+                                        position.ifPresentOrElse(
+                                                at -> answers.known(id, at.state(), at.round()),
+                                                () -> answers.unknown(id));
+                                    }
+                                });
+    }
+
+    /* A node of 0.5.0 tells only a status. That has no round, and this answer needs no digest. */
+    private CompletableFuture<Optional<WorkflowPosition>> positionInAnyRelease(String id) {
+        if (cluster == null || !OlderKeepers.mayExist(cluster.releaseGate())) {
+            return position(id);
+        }
+        return status(id)
+                .thenApply(
+                        known ->
+                                known.map(
+                                        report ->
+                                                new WorkflowPosition(
+                                                        report.status().state(),
+                                                        0,
+                                                        0,
+                                                        Optional.empty())));
     }
 
     CompletableFuture<String> submitChild(RpcRequest request, UnaryOperator<StoredCall> asChild) {

@@ -50,6 +50,7 @@ import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.StepTry;
 import io.mpreg.wire.rpc.TriggeredCalls;
 import io.mpreg.wire.rpc.WorkflowForms;
+import io.mpreg.wire.rpc.WorkflowPositions;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -234,6 +235,16 @@ final class NodeRpcClient implements SessionRpc {
     @Override
     public CompletableFuture<Optional<WorkflowStages>> stagesAsync(String requestId) {
         return submitted().stages(requestId);
+    }
+
+    @Override
+    public WorkflowPositions positions(List<String> requestIds) {
+        return answer(positionsAsync(requestIds));
+    }
+
+    @Override
+    public CompletableFuture<WorkflowPositions> positionsAsync(List<String> requestIds) {
+        return submitted().positions(requestIds);
     }
 
     @Override

@@ -7,12 +7,15 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.spi.FlowHost;
 import io.mpreg.api.spi.WorkflowFunctions;
 import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.engine.registry.RegistrySteps;
+import io.mpreg.wire.rpc.WorkflowPositions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -86,6 +89,30 @@ class AbsentNodesTest extends ClusterFixture {
         assertThat(lab.blocking(() -> rpc("b").cancel("other"))).isFalse();
         assertThatThrownBy(() -> lab.await(rpc("b").statusAsync("w")))
                 .hasMessageContaining("may be on node 'a'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void thePositionOfAnAbsentWorkflowFailsAlone(boolean besideAnOlderNode) {
+        lab = new RegistrySteps(1, "mpreg.queue.replicas", "1");
+        if (besideAnOlderNode) {
+            lab.network().installRelease(ReleaseLevel.V0_5, "c");
+        }
+        lab.form("a", "b", "c");
+        submit("a", "away", PAID);
+        submit("b", "here", PAID);
+        submit("c", "there", PAID);
+        submit("c", "done", echo("one", 1));
+        lab.cutPower("a");
+        lab.pass(15_000);
+        List<String> ids = List.of("away", "here", "there", "done", "none");
+
+        assertThat(lab.blocking(() -> FlowHost.of(rpc("b")).positions(ids)))
+                .isEqualTo(
+                        new WorkflowPositions(
+                                Map.of("here", 0, "there", 0),
+                                List.of("done", "none"),
+                                Map.of("away", "MPREG-1503")));
     }
 
     @Test

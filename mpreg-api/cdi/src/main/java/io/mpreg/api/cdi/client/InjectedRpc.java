@@ -39,6 +39,7 @@ import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.StepTry;
+import io.mpreg.wire.rpc.WorkflowPositions;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.transaction.DeferredCall;
 import java.util.List;
@@ -128,6 +129,11 @@ final class InjectedRpc implements RpcClient, FlowHost {
     public Optional<WorkflowStages> stages(String requestId) {
         return starts.ask(
                 requestId, () -> FlowHost.of(rpc()).stages(requestId), Optional::isPresent);
+    }
+
+    @Override
+    public WorkflowPositions positions(List<String> requestIds) {
+        return FlowHost.of(rpc()).positions(requestIds);
     }
 
     @Override

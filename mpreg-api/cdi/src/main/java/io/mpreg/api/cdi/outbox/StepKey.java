@@ -14,8 +14,9 @@ import java.util.UUID;
  * @param id a digest of 64 digits, which no collation confuses with another
  * @param workflow the id of the step's workflow
  * @param foreign whether that workflow is in another cluster
+ * @param round the round after which the row is not needed; 0 if that is the workflow's end
  */
-public record StepKey(String id, String workflow, boolean foreign) implements ProofRow {
+public record StepKey(String id, String workflow, boolean foreign, int round) implements ProofRow {
 
     /** Returns the key of a try. It has the caller, because users choose the other parts. */
     public static StepKey of(RpcContext call, StepTry terms) {
@@ -40,7 +41,8 @@ public record StepKey(String id, String workflow, boolean foreign) implements Pr
         return new StepKey(
                 Sha256.hex(BinaryWriter.record(out -> out.texts(parts))),
                 call.requestId(),
-                terms.foreign());
+                terms.foreign(),
+                terms.round());
     }
 
     /** Returns a key of the same workflow that no other try has. */
@@ -48,6 +50,7 @@ public record StepKey(String id, String workflow, boolean foreign) implements Pr
         return new StepKey(
                 Sha256.hex(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8)),
                 workflow,
-                foreign);
+                foreign,
+                round);
     }
 }

@@ -54,22 +54,32 @@ public record StepOutcome(Payload value, Optional<FunctionFailure> refusal) {
         return value;
     }
 
-    byte[] write() {
+    /** Returns the column of a row. The round comes last, where release 0.5.0 does not look. */
+    byte[] write(int round) {
         return BinaryWriter.record(
-                out ->
-                        refusal.ifPresentOrElse(
-                                failure ->
-                                        out.flag(true)
-                                                .text(failure.message())
-                                                .texts(failure.types()),
-                                () ->
-                                        out.flag(false)
-                                                .text(value.contentType())
-                                                .sized(value.bytes())));
+                out -> {
+                    refusal.ifPresentOrElse(
+                            failure ->
+                                    out.flag(true).text(failure.message()).texts(failure.types()),
+                            () -> out.flag(false).text(value.contentType()).sized(value.bytes()));
+                    if (round > 0) {
+                        out.number(round);
+                    }
+                });
     }
 
     static StepOutcome read(byte[] bytes) {
+        return read(BinaryReader.record(bytes));
+    }
+
+    /** Returns the round in the column of a row; 0 if it has none. */
+    static int readRound(byte[] bytes) {
         BinaryReader in = BinaryReader.record(bytes);
+        read(in);
+        return in.hasMoreFields() ? Math.toIntExact(in.number()) : 0;
+    }
+
+    private static StepOutcome read(BinaryReader in) {
         return in.flag()
                 ? of(
                         new FunctionFailure(

@@ -1,8 +1,14 @@
 package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.cdi.outbox.StepTable.DueRow;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.spi.Advice;
+import io.mpreg.api.spi.FlowHost;
+import io.mpreg.wire.rpc.WorkflowPositions;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,11 +16,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
- * The removal of the rows of ended workflows, a batch at a time. It asks the cluster about each
- * workflow, which may take long, so it does not run on the relay's thread.
+ * The removal of the rows of ended workflows and finished rounds, a batch at a time. It asks the
+ * cluster about their workflows, which may take long, so it does not run on the relay's thread.
  *
  * <p><b>Threads.</b> Thread-safe; one batch runs at a time.
  */
@@ -79,36 +84,54 @@ final class StepSweep {
     }
 
     private boolean batch() {
-        Optional<List<StepTable.DueRow>> due =
+        Optional<List<DueRow>> due =
                 database.local(connection -> table.due(connection, database.dialect()));
         lacksTable = due.isEmpty();
-        List<StepTable.DueRow> rows = due.orElse(List.of());
-        Set<String> ended =
-                rows.stream()
-                        .map(StepTable.DueRow::workflow)
-                        .distinct()
-                        .filter(this::hasEnded)
-                        .collect(Collectors.toSet());
-        return !rows.isEmpty()
-                && database.local(
-                        connection -> table.sweep(connection, database.dialect(), rows, ended));
-    }
-
-    /* The cluster calls an id unknown only if all nodes that could have it have answered. */
-    private boolean hasEnded(String workflow) {
-        try {
-            return node.get()
-                    .map(
-                            rpc ->
-                                    rpc.status(workflow)
-                                            .map(status -> status.state().isFinal())
-                                            .orElse(true))
-                    .orElse(false);
-        } catch (MpregException unanswered) {
-            Advice.inform(
-                    "rows stay in MPREG_STEP for as long as the status of their workflow fails with "
-                            + unanswered.code().id());
+        List<DueRow> rows = due.orElse(List.of());
+        Optional<RpcClient> rpc = node.get();
+        if (rows.isEmpty() || rpc.isEmpty()) {
             return false;
         }
+        WorkflowPositions positions =
+                ask(rpc.get(), rows.stream().map(DueRow::workflow).distinct().toList());
+        for (String code : Set.copyOf(positions.failed().values())) {
+            Advice.inform(
+                    "rows stay in MPREG_STEP for as long as the status of their workflow fails with "
+                            + code);
+        }
+        return database.local(
+                connection ->
+                        table.sweep(
+                                connection,
+                                database.dialect(),
+                                rows,
+                                finished(connection, rows, positions)));
+    }
+
+    /* Unanswered rows are put off like the others, or each sweep would ask about them again. */
+    private static WorkflowPositions ask(RpcClient rpc, List<String> workflows) {
+        try {
+            return FlowHost.of(rpc).positions(workflows);
+        } catch (MpregException unanswered) {
+            WorkflowPositions.Builder none = new WorkflowPositions.Builder();
+            workflows.forEach(id -> none.failed(id, unanswered));
+            return none.build();
+        }
+    }
+
+    /* A value may be large, so a row is read only if its workflow has left the first round. */
+    private Set<DueRow> finished(
+            Connection connection, List<DueRow> rows, WorkflowPositions positions)
+            throws SQLException {
+        Set<String> ended = Set.copyOf(positions.ended());
+        Set<DueRow> finished = new HashSet<>();
+        for (DueRow row : rows) {
+            int open = positions.open().getOrDefault(row.workflow(), 0);
+            int round = open > 1 ? table.round(connection, database.dialect(), row) : 0;
+            if (ended.contains(row.workflow()) || (round > 0 && round < open)) {
+                finished.add(row);
+            }
+        }
+        return finished;
     }
 }

@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.cdi.outbox.dialect.Dialect;
 import io.mpreg.wire.Millis;
+import io.mpreg.wire.rpc.WorkflowPositions;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -19,14 +20,16 @@ import java.util.Set;
 
 /**
  * The table {@code MPREG_STEP}, with the first outcome of each step. {@code DUE} is the time at
- * which {@link StepSweep} next asks about the row's workflow, and {@code ENDED} its last answer.
+ * which {@link StepSweep} next asks about the row's workflow, and {@code ENDED} whether it last
+ * found the row finished. The row's round is in {@code OUTCOME}.
  *
- * @param retention the time for which a row outlasts its workflow, so that late tries still lose
+ * @param retention the time for which a row outlasts its round or workflow, so that late tries
+ *     still lose
  */
 record StepTable(String application, InstantSource clock, Duration retention) {
 
     static final String COLUMNS = "ID, APPLICATION, WORKFLOW, ENDED, DUE, OUTCOME";
-    static final int BATCH_ROWS = 200;
+    static final int BATCH_ROWS = WorkflowPositions.MAX_IDS;
 
     /**
      * The application in the rows of other clusters' workflows. No sweep takes them, because this
@@ -43,14 +46,24 @@ record StepTable(String application, InstantSource clock, Duration retention) {
     /** Returns the outcome in the table of steps that has a name. */
     Optional<StepOutcome> find(Connection connection, Dialect dialect, String table, StepKey key)
             throws SQLException {
+        return column(connection, dialect, table, key.id()).map(StepOutcome::read);
+    }
+
+    /** Returns the round of a row; 0 if it has none, or is gone. */
+    int round(Connection connection, Dialect dialect, DueRow row) throws SQLException {
+        return column(connection, dialect, TableSetup.STEP, row.id())
+                .map(StepOutcome::readRound)
+                .orElse(0);
+    }
+
+    private static Optional<byte[]> column(
+            Connection connection, Dialect dialect, String table, String id) throws SQLException {
         try (PreparedStatement query =
                 connection.prepareStatement("SELECT OUTCOME FROM " + table + " WHERE ID = ?")) {
             dialect.limitTime(query);
-            query.setString(1, key.id());
+            query.setString(1, id);
             try (ResultSet row = query.executeQuery()) {
-                return row.next()
-                        ? Optional.of(StepOutcome.read(row.getBytes(1)))
-                        : Optional.empty();
+                return row.next() ? Optional.of(row.getBytes(1)) : Optional.empty();
             }
         }
     }
@@ -68,7 +81,7 @@ record StepTable(String application, InstantSource clock, Duration retention) {
                     // Only an id from another cluster is too long, and nobody asks about those.
                     insert.setString(3, workflow.length() <= WORKFLOW_LENGTH ? workflow : key.id());
                     insert.setLong(4, nextDue(false));
-                    insert.setBytes(5, outcome.write());
+                    insert.setBytes(5, outcome.write(key.round()));
                 });
     }
 
@@ -82,7 +95,7 @@ record StepTable(String application, InstantSource clock, Duration retention) {
                 "UPDATE MPREG_STEP SET ID = ?, OUTCOME = ? WHERE ID = ?",
                 update -> {
                     update.setString(1, to.id());
-                    update.setBytes(2, outcome.write());
+                    update.setBytes(2, outcome.write(to.round()));
                     update.setString(3, from.id());
                 });
     }
@@ -129,12 +142,11 @@ record StepTable(String application, InstantSource clock, Duration retention) {
     }
 
     /**
-     * Deletes the rows whose workflows are found ended for the second time, and puts the others
-     * off.
+     * Deletes the rows that are found finished for the second time, and puts the others off.
      *
      * @return whether more rows may be due
      */
-    boolean sweep(Connection connection, Dialect dialect, List<DueRow> rows, Set<String> ended)
+    boolean sweep(Connection connection, Dialect dialect, List<DueRow> rows, Set<DueRow> finished)
             throws SQLException {
         try (PreparedStatement delete =
                         connection.prepareStatement(
@@ -145,7 +157,7 @@ record StepTable(String application, InstantSource clock, Duration retention) {
             dialect.limitTime(delete);
             dialect.limitTime(update);
             for (DueRow row : rows) {
-                boolean over = ended.contains(row.workflow());
+                boolean over = finished.contains(row);
                 if (over && row.ended()) {
                     OutboxTable.bind(delete, List.of(row.id(), row.due()));
                     delete.addBatch();

@@ -167,7 +167,7 @@ class DatabaseServersTest {
             StepRows rows =
                     new StepRows(database, new StepTable("shop", clock, Duration.ofDays(7)));
 
-            assertThatThrownBy(() -> rows.find(new StepKey("key", "claim", false)))
+            assertThatThrownBy(() -> rows.find(new StepKey("key", "claim", false, 0)))
                     .isInstanceOf(MpregConfigException.class)
                     .hasMessageContaining("create the table MPREG_STEP");
             write(table, "q", 2);

@@ -199,7 +199,7 @@ class LockWaitsTest extends OutboxFixture {
     void aStepGivesUpAtTheKeyOfATryThatWasCommitting() throws Exception {
         StepTable table = new StepTable("shop", clock, Duration.ofDays(7));
         StepRows steps = new StepRows(database, table);
-        StepKey key = new StepKey("", "claim", false).provisional();
+        StepKey key = new StepKey("", "claim", false, 0).provisional();
         assertThat(steps.find(key)).isEmpty();
         table.insert(new RowWriter(silent, database.dialect()), key, StepOutcome.VOID);
         knowOfALock();

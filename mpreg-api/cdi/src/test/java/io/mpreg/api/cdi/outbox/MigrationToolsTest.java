@@ -82,7 +82,7 @@ class MigrationToolsTest extends OutboxFixture {
         RowBody row = body(operations.send("q", QueueMessage.of(1)));
         migrated.joined(connection -> table.insert(connection, caller, row));
         StepRows steps = new StepRows(migrated, new StepTable("shop", clock, Duration.ofDays(1)));
-        StepKey key = new StepKey("", "w", false).provisional();
+        StepKey key = new StepKey("", "w", false, 0).provisional();
 
         assertThat(steps.insert(call(), key, StepOutcome.VOID)).isTrue();
         drain(relay);

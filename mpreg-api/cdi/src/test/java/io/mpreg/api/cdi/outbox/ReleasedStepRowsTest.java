@@ -2,11 +2,13 @@ package io.mpreg.api.cdi.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Payload;
 import io.mpreg.api.cdi.fake.Partial;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.StepTry;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -48,5 +50,16 @@ class ReleasedStepRowsTest extends OutboxFixture {
         assertThat(rows.find(key("insure")).orElseThrow().refusal().orElseThrow())
                 .returns("no cover", FunctionFailure::message)
                 .returns(List.of("declined"), FunctionFailure::types);
+    }
+
+    /* Release 0.5.0 reads the fields that it has written, and looks no further. */
+    @Test
+    void aRoundFollowsTheReleasedFields() {
+        StepOutcome value = StepOutcome.of(new Payload("application/json", new byte[] {'4', '2'}));
+        String released = "800000106170706c69636174696f6e2f6a736f6e023432";
+
+        assertThat(HexFormat.of().formatHex(value.write(0))).isEqualTo("01009580" + released);
+        assertThat(HexFormat.of().formatHex(value.write(7)))
+                .isEqualTo("01009680" + released + "07");
     }
 }

@@ -10,10 +10,13 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.cdi.fake.Partial;
 import io.mpreg.api.cdi.outbox.dialect.Dialect;
 import io.mpreg.api.rpc.RpcClient;
-import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.api.spi.FlowHost;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.wire.rpc.WorkflowPositions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -31,23 +34,42 @@ class StepTableTest extends OutboxFixture {
             new StepSweep(
                     database,
                     steps,
-                    () -> Optional.of(Partial.of(RpcClient.class, this)),
+                    () -> Optional.of(Partial.of(Node.class, this)),
                     Runnable::run);
     private boolean away;
+    private boolean denied;
+    private int openRound;
 
     StepTableTest(String product) {
         super(product);
     }
 
     private static StepKey key(String workflow) {
-        return new StepKey("", workflow, false).provisional();
+        return new StepKey("", workflow, false, 0).provisional();
     }
 
-    Optional<WorkflowStatus> status(String workflow) {
-        if (away && workflow.equals(KEY.workflow())) {
-            throw MpregException.of(ErrorCode.UNAVAILABLE, "its node is away");
+    /** The client of the node. */
+    interface Node extends RpcClient, FlowHost {}
+
+    WorkflowPositions positions(List<String> workflows) {
+        if (denied) {
+            throw MpregException.of(ErrorCode.FORBIDDEN, "no right to ask");
         }
-        return Optional.empty();
+        WorkflowPositions.Builder all = new WorkflowPositions.Builder();
+        for (String id : workflows) {
+            if (away && id.equals(KEY.workflow())) {
+                all.failed(id, MpregException.of(ErrorCode.UNAVAILABLE, "its node is away"));
+            } else if (id.equals("staged") && openRound > 0) {
+                all.known(id, WorkflowState.WAITING, openRound);
+            } else {
+                all.unknown(id);
+            }
+        }
+        return all.build();
+    }
+
+    private static StepKey inRound(int round) {
+        return new StepKey("", "staged", false, round).provisional();
     }
 
     private int rowsAfterDays(int days) throws Exception {
@@ -113,9 +135,48 @@ class StepTableTest extends OutboxFixture {
     }
 
     @Test
+    void rowsStayWhileTheWholeQuestionFails() throws Exception {
+        denied = true;
+        rows.insert(call(), KEY, VALUE);
+
+        assertThat(List.of(rowsAfterDays(30), rowsAfterDays(30))).containsOnly(1);
+    }
+
+    @Test
+    void eachKindOfRowGoesAfterItsRoundAndOneWithoutARoundAfterItsWorkflow() throws Exception {
+        List<StepKey> staying = List.of(inRound(0), inRound(300), inRound(301));
+        staying.forEach(key -> rows.insert(call(), key, VALUE));
+        rows.begin(call(), inRound(299)).test(VALUE);
+        rows.insert(call(), inRound(1), StepOutcome.VOID);
+        rows.insert(call(), inRound(2), StepOutcome.UNDONE);
+        openRound = 300;
+
+        assertThat(List.of(rowsAfterDays(30), rowsAfterDays(6), rowsAfterDays(1)))
+                .containsExactly(6, 6, 3);
+        assertThat(rowsAfterDays(30)).isEqualTo(3);
+        assertThat(staying).allSatisfy(key -> assertThat(rows.find(key)).contains(VALUE));
+        openRound = 0;
+        assertThat(List.of(rowsAfterDays(1), rowsAfterDays(7))).containsExactly(3, 0);
+    }
+
+    @Test
+    void aRoundThatARestoreOpensAgainKeepsItsRows() throws Exception {
+        rows.insert(call(), inRound(2), VALUE);
+        openRound = 3;
+        assertThat(rowsAfterDays(1)).isOne();
+        openRound = 2;
+        assertThat(rowsAfterDays(7)).isOne();
+        openRound = 3;
+
+        assertThat(List.of(rowsAfterDays(1), rowsAfterDays(7))).containsExactly(1, 0);
+    }
+
+    @Test
     void theRowsOfAnotherClustersWorkflowStay() throws Exception {
         assertThat(
-                        rows.begin(call(), new StepKey("", "cluster:eu//claim", true).provisional())
+                        rows.begin(
+                                        call(),
+                                        new StepKey("", "cluster:eu//claim", true, 0).provisional())
                                 .test(VALUE))
                 .isTrue();
         assertThat(rowsAfterDays(30)).isOne();

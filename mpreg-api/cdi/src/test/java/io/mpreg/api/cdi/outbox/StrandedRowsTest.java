@@ -80,7 +80,7 @@ class StrandedRowsTest extends TenantFixture {
         InboxKey done = new InboxKey("q", "", operations.nextId());
         StepTable stepTable = new StepTable("shop", clock, Duration.ofDays(1));
         StepRows steps = new StepRows(database, stepTable);
-        StepKey step = new StepKey("", "w", false).provisional();
+        StepKey step = new StepKey("", "w", false, 0).provisional();
         strand(own, 1);
         strand(own, 2);
         inTenant(connection -> claim(connection, done));

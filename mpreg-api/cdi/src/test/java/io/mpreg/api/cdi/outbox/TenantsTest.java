@@ -64,7 +64,7 @@ class TenantsTest extends TenantFixture {
 
         assertThatThrownBy(() -> write(table, "q", 2)).isInstanceOf(MpregConfigException.class);
         write(table, "q", 3);
-        StepKey key = new StepKey("", "w", false).provisional();
+        StepKey key = new StepKey("", "w", false, 0).provisional();
         StepRows steps = new StepRows(database, new StepTable("shop", clock, Duration.ofDays(1)));
         assertThat(steps.begin(call(), key).test(StepOutcome.VOID)).isTrue();
 

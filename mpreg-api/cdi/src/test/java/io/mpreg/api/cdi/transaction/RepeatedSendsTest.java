@@ -73,8 +73,8 @@ class RepeatedSendsTest {
                                                         new Ulid(1L << 40, 8)),
                                                 1),
                                         MAIL),
-                                shared(from(new StepKey("a", "saga", false), 1), MAIL),
-                                shared(from(new StepKey("b", "saga", false), 1), MAIL),
+                                shared(from(new StepKey("a", "saga", false, 0), 1), MAIL),
+                                shared(from(new StepKey("b", "saga", false, 0), 1), MAIL),
                                 shared(new RepeatedSends("west", "shop", first), MAIL),
                                 shared(new RepeatedSends("east", "depot", first), MAIL)))
                 .doesNotHaveDuplicates();

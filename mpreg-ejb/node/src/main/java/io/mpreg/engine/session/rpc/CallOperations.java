@@ -58,6 +58,11 @@ public final class CallOperations {
                                         : rpc.cancelAsync(one.requestId()));
         rows.addAsync(WorkflowForms.STATUS, CALL, WORKER, SessionRpc::reportAsync);
         rows.addAsync(WorkflowForms.STAGES, CALL, WORKER, SessionRpc::stagesAsync);
+        rows.addAsync(
+                WorkflowForms.POSITIONS,
+                CALL,
+                WORKER,
+                (rpc, ids) -> rpc.positionsAsync(ids.requestIds()));
         rows.add(
                 WorkflowForms.CHECK_PLAN,
                 CALL,

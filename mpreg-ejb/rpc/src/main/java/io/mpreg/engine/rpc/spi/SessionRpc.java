@@ -16,6 +16,8 @@ import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.wire.rpc.ArrivedRequests;
 import io.mpreg.wire.rpc.WorkflowForms;
+import io.mpreg.wire.rpc.WorkflowPositions;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -75,6 +77,9 @@ public interface SessionRpc extends RpcClient, ArrivedRequests, FlowHost {
 
     /** Works like {@link #stages} without blocking. */
     CompletableFuture<Optional<WorkflowStages>> stagesAsync(String requestId);
+
+    /** Works like {@link #positions} without blocking. */
+    CompletableFuture<WorkflowPositions> positionsAsync(List<String> requestIds);
 
     /** Returns a page of workflows. It blocks. */
     WorkflowOverview search(WorkflowForms.Search search);
