@@ -183,7 +183,10 @@ abstract class StageFixture {
         return flow.call(work::make, what).undo(work::unmake);
     }
 
-    /** Lets time pass. It skips a long time day by day, with a few more seconds for the work of each. */
+    /**
+     * Lets time pass. It skips a long time day by day, with a few more seconds for the work of
+     * each.
+     */
     void pass(Duration time) {
         Duration left = time;
         while (left.toHours() > 0) {
