@@ -54,6 +54,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Steps with an outbox in PostgreSQL. None of them is idempotent or has {@code @Transactional}. */
 class KitStepsTest extends PostgresFixture {
@@ -247,12 +248,18 @@ class KitStepsTest extends PostgresFixture {
         assertPaid(1);
     }
 
-    @Test
-    void aSecondCopyOfARunReportsItsRowsButANewRunPays() throws SQLException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSecondCopyOfARunReportsItsRowsButANewRunPays(boolean afterAnotherStep)
+            throws SQLException {
         start(1, "0.5");
         DeferredOperation row = row(PAY);
         relay(row);
         loseTheNode();
+        if (afterAnotherStep) {
+            // Only a server's first step looks for its row in a transaction of its own.
+            rpc().submit(RpcRequest.of(Command.of("other", "decline")));
+        }
         cluster.advance(SOON);
         relay(row);
 

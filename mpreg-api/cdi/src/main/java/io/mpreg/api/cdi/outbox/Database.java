@@ -193,6 +193,11 @@ final class Database {
         return dialect.overwritesFromSnapshots(isolation);
     }
 
+    /** Returns {@link Dialect#looksWhileInserting} for the level of the first connection. */
+    boolean looksWhileInserting() {
+        return dialect.looksWhileInserting(isolation);
+    }
+
     /**
      * Returns whether the tables are missing, and are left to the application's migration for now.
      * All work but {@link #joined} then fails.

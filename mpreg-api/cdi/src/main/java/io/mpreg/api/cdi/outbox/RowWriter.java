@@ -39,18 +39,29 @@ record RowWriter(
 
     /** Inserts a row, and returns false if its key is taken. */
     boolean insert(String sql, Values values) throws SQLException {
+        return insert(sql, values, false);
+    }
+
+    /** Works like {@link #insert}, and also returns false if the statement's query has no row. */
+    boolean insertSelected(String sql, Values values) throws SQLException {
+        return insert(sql, values, true);
+    }
+
+    private boolean insert(String sql, Values values, boolean counts) throws SQLException {
         return run(
                 returning == null ? sql : sql + " RETURNING " + returning.expressions,
                 statement -> {
                     values.bind(statement);
                     if (statement.execute() && returning != null) {
                         try (ResultSet row = statement.getResultSet()) {
-                            if (row.next()) {
-                                returning.reader.read(row);
+                            if (!row.next()) {
+                                return !counts;
                             }
+                            returning.reader.read(row);
+                            return true;
                         }
                     }
-                    return true;
+                    return !counts || statement.getUpdateCount() > 0;
                 });
     }
 

@@ -70,6 +70,23 @@ public final class StepRows {
     public Predicate<StepOutcome> begin(DatabaseCall call, StepKey key) {
         StepKey own = key.provisional();
         insert(call, own, StepOutcome.VOID);
+        return end(call, own, key);
+    }
+
+    /** Returns whether {@link #beginFirst} can stand for {@link #find} and {@link #begin}. */
+    public boolean looksWhileBeginning() {
+        return used && database.looksWhileInserting() && database.stranded().stepTables().isEmpty();
+    }
+
+    /** Works like {@link #begin}, but does nothing if the step has a row. */
+    public Optional<Predicate<StepOutcome>> beginFirst(DatabaseCall call, StepKey key) {
+        StepKey own = key.provisional();
+        return call.write(database, writer -> table.insertUnless(writer, own, key), probe(own))
+                ? Optional.of(end(call, own, key))
+                : Optional.empty();
+    }
+
+    private Predicate<StepOutcome> end(DatabaseCall call, StepKey own, StepKey key) {
         return outcome ->
                 call.write(database, writer -> table.rekey(writer, own, key, outcome), probe(key));
     }

@@ -70,19 +70,34 @@ record StepTable(String application, InstantSource clock, Duration retention) {
 
     /** Inserts a row, and returns false if its key is taken. */
     boolean insert(RowWriter writer, StepKey key, StepOutcome outcome) throws SQLException {
+        return writer.insert(
+                "INSERT INTO MPREG_STEP (" + COLUMNS + ") VALUES (?, ?, ?, 0, ?, ?)",
+                insert -> bind(insert, key, outcome));
+    }
+
+    /** Inserts a void row, unless the table has another key. Returns whether it has done so. */
+    boolean insertUnless(RowWriter writer, StepKey key, StepKey other) throws SQLException {
+        return writer.insertSelected(
+                "INSERT INTO MPREG_STEP ("
+                        + COLUMNS
+                        + ") SELECT ?, ?, ?, 0, ?, ? WHERE NOT EXISTS (SELECT 1 FROM MPREG_STEP WHERE ID = ?)",
+                insert -> {
+                    bind(insert, key, StepOutcome.VOID);
+                    insert.setString(6, other.id());
+                });
+    }
+
+    private void bind(PreparedStatement insert, StepKey key, StepOutcome outcome)
+            throws SQLException {
         // An id that the column's character set had changed would look like that of an ended
         // workflow.
         String workflow = URLEncoder.encode(key.workflow(), StandardCharsets.UTF_8);
-        return writer.insert(
-                "INSERT INTO MPREG_STEP (" + COLUMNS + ") VALUES (?, ?, ?, 0, ?, ?)",
-                insert -> {
-                    insert.setString(1, key.id());
-                    insert.setString(2, key.foreign() ? FOREIGN : application);
-                    // Only an id from another cluster is too long, and nobody asks about those.
-                    insert.setString(3, workflow.length() <= WORKFLOW_LENGTH ? workflow : key.id());
-                    insert.setLong(4, nextDue(false));
-                    insert.setBytes(5, outcome.write(key.round()));
-                });
+        insert.setString(1, key.id());
+        insert.setString(2, key.foreign() ? FOREIGN : application);
+        // Only an id from another cluster is too long, and nobody asks about those.
+        insert.setString(3, workflow.length() <= WORKFLOW_LENGTH ? workflow : key.id());
+        insert.setLong(4, nextDue(false));
+        insert.setBytes(5, outcome.write(key.round()));
     }
 
     /**

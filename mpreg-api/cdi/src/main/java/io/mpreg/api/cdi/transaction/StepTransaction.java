@@ -84,7 +84,8 @@ public final class StepTransaction {
             Callable<Supplier<Payload>> body)
             throws Exception {
         return transactions.outbox().isEmpty()
-                ? commit(kind(terms), timeout, () -> outcome -> true, body)
+                ? commit(kind(terms), timeout, () -> Optional.of(outcome -> true), body)
+                        .orElseThrow()
                 : around.watched(
                         work(key, handBack), call -> run(call, context, key, terms, timeout, body));
     }
@@ -131,6 +132,14 @@ public final class StepTransaction {
             Duration timeout,
             Callable<Supplier<Payload>> body)
             throws Exception {
+        if (rows().looksWhileBeginning() && !call.expectsLock()) {
+            // Nearly every try is the first of its step, and then needs only one transaction.
+            RowStart first = () -> rows().beginFirst(call, key);
+            Optional<StepOutcome> own = attempt(call, context, key, terms, timeout, first, body);
+            if (own.isPresent()) {
+                return own.get();
+            }
+        }
         Optional<StepOutcome> earlier = inquire(call, key, false);
         if (earlier.isPresent()) {
             TransactionTrouble.logSkip(
@@ -146,57 +155,79 @@ public final class StepTransaction {
                     () -> false,
                     () -> true);
         }
+        RowStart row = () -> Optional.of(rows().begin(call, key));
+        return attempt(call, context, key, terms, timeout, row, body).orElseThrow();
+    }
+
+    /** The beginning of a try's row. */
+    @FunctionalInterface
+    private interface RowStart {
+        /** Returns the action that ends the row; empty if the method is not to be called. */
+        Optional<Predicate<StepOutcome>> begin();
+    }
+
+    /** Returns the step's outcome after a call of the method; empty if the row has not begun. */
+    private Optional<StepOutcome> attempt(
+            DatabaseCall call,
+            RpcContext context,
+            StepKey key,
+            StepTry terms,
+            Duration timeout,
+            RowStart row,
+            Callable<Supplier<Payload>> body)
+            throws Exception {
         try {
-            return commit(kind(terms), timeout, () -> begin(call, context, key), body);
+            return commit(kind(terms), timeout, () -> begin(call, context, key, row), body);
         } catch (MethodNotCalledException e) {
             throw e;
         } catch (Exception e) {
             FunctionFailure failure = ThrownFailures.of(e);
             // A refusal that cannot be stored is none, because another try may have committed.
-            return terms.endsWith(failure)
-                    ? settle(call, key, StepOutcome.of(failure))
-                    : findAfter(e, key);
+            return Optional.of(
+                    terms.endsWith(failure)
+                            ? settle(call, key, StepOutcome.of(failure))
+                            : findAfter(e, key));
         }
     }
 
-    private Predicate<StepOutcome> begin(DatabaseCall call, RpcContext context, StepKey key) {
+    private Optional<Predicate<StepOutcome>> begin(
+            DatabaseCall call, RpcContext context, StepKey key, RowStart row) {
         OpenCommit commit = transactions.outbox().orElseThrow().audit().open();
         commit.does(DefinitionErrors.name(member), AuditedWork.subject(context), key);
-        Predicate<StepOutcome> store = rows().begin(call, key);
-        transactions.audit(commit);
-        call.enterMethod();
+        Optional<Predicate<StepOutcome>> store = row.begin();
+        if (store.isPresent()) {
+            transactions.audit(commit);
+            call.enterMethod();
+        }
         return store;
     }
 
-    private StepOutcome commit(
-            DurableKind kind,
-            Duration timeout,
-            Supplier<Predicate<StepOutcome>> row,
-            Callable<Supplier<Payload>> body)
+    private Optional<StepOutcome> commit(
+            DurableKind kind, Duration timeout, RowStart row, Callable<Supplier<Payload>> body)
             throws Exception {
         var attempt =
                 new Object() {
-                    Predicate<StepOutcome> store = outcome -> false;
+                    Optional<Predicate<StepOutcome>> store = Optional.empty();
                     StepOutcome outcome = StepOutcome.VOID;
                 };
         around.transact(
                 kind,
                 timeout,
                 () -> {
-                    attempt.store = row.get();
-                    return true;
+                    attempt.store = row.begin();
+                    return attempt.store.isPresent();
                 },
                 () -> {
                     Supplier<Payload> value = body.call();
                     jta().afterFlush(
                                     () -> {
                                         attempt.outcome = StepOutcome.of(value.get());
-                                        return attempt.store.test(attempt.outcome);
+                                        return attempt.store.orElseThrow().test(attempt.outcome);
                                     });
                     return true;
                 },
                 () -> true);
-        return attempt.outcome;
+        return attempt.store.map(any -> attempt.outcome);
     }
 
     /* The try may have lost against another, or its commit may have passed although it has failed. */
@@ -240,7 +271,7 @@ public final class StepTransaction {
     }
 
     /*
-     * In the step's own transaction, this query would fix the snapshot that the method reads, and at
+     * In the step's own transaction, this query could fix the snapshot that the method reads, and at
      * a high isolation level lock the key. Outside JTA, Liberty would keep the connection.
      */
     private Optional<StepOutcome> find(StepKey key) throws Exception {

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
@@ -83,6 +84,20 @@ class StepTableTest extends OutboxFixture {
         assertThat(rows.begin(call(), KEY).test(VALUE)).isTrue();
 
         assertThat(rows.insert(call(), KEY, StepOutcome.VOID)).isFalse();
+        assertThat(rows.find(KEY)).contains(VALUE);
+    }
+
+    @Test
+    void aRowThatLooksWhileItBeginsGivesWayToAnOutcome() throws Exception {
+        assertThat(rows.find(KEY)).isEmpty();
+        assumeTrue(rows.database().product().equals("PostgreSQL"));
+        assertThat(rows.looksWhileBeginning()).isTrue();
+        Predicate<StepOutcome> late = rows.beginFirst(call(), KEY).orElseThrow();
+        assertThat(rows.beginFirst(call(), KEY).orElseThrow().test(VALUE)).isTrue();
+
+        assertThat(rows.beginFirst(call(), KEY)).isEmpty();
+        assertThat(server.sql("SELECT ID FROM MPREG_STEP")).hasSize(2);
+        assertThat(late.test(StepOutcome.UNDONE)).isFalse();
         assertThat(rows.find(KEY)).contains(VALUE);
     }
 

@@ -245,6 +245,14 @@ public abstract sealed class Dialect
         return false;
     }
 
+    /**
+     * Returns whether an insert can look for another row without a lock, and without an effect on
+     * what its transaction reads later.
+     */
+    public boolean looksWhileInserting(int isolation) {
+        return false;
+    }
+
     /** Returns whether a relay must lower a level of isolation above {@code READ COMMITTED}. */
     public boolean needsReadCommitted() {
         return true;

@@ -47,6 +47,11 @@ final class Postgresql extends Dialect {
     }
 
     @Override
+    public boolean looksWhileInserting(int isolation) {
+        return isolation == Connection.TRANSACTION_READ_COMMITTED;
+    }
+
+    @Override
     boolean isTested() {
         return true;
     }
