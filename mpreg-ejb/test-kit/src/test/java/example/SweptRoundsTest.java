@@ -9,7 +9,6 @@ import jakarta.inject.Singleton;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,13 +46,11 @@ class SweptRoundsTest extends StageFixture {
                     next.sleep(ofDays(30));
                     return next.repeat(work::plan, number + 1, given);
                 });
-        List<Integer> rows = new ArrayList<>();
         for (int month = 1; month < 120; month++) {
-            rows.add(rowsAfterDays(30));
+            assertThat(rowsAfterDays(30)).as("rows after month %d", month).isBetween(2, 6);
         }
 
         assertThat(calls).hasSize(120).doesNotHaveDuplicates();
-        assertThat(rows).allSatisfy(count -> assertThat(count).isBetween(2, 6));
     }
 
     @ParameterizedTest
