@@ -577,6 +577,7 @@ class RecordedClientTest {
                             .checkPlan(StagePlan.END, new StepTry.Planning(2, 9, List.of("saga")));
                     return true;
                 });
+        log.call("positions", () -> FlowHost.of(rpc).positions(List.of("saga", "none")));
         recording.compare();
     }
 

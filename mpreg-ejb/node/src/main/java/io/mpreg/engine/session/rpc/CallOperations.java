@@ -59,6 +59,11 @@ public final class CallOperations {
                                         : rpc.cancelAsync(one.requestId()));
         rows.addAsync(WorkflowForms.STATUS, CALL, WORKER, SessionRpc::reportAsync);
         rows.addAsync(WorkflowForms.STAGES, CALL, WORKER, SessionRpc::stagesAsync);
+        rows.addAsync(
+                WorkflowForms.POSITIONS,
+                CALL,
+                WORKER,
+                (rpc, ids) -> rpc.positionsAsync(ids.requestIds()));
         // Only a provider plans, and the answer tells about the deployed methods.
         rows.add(
                 WorkflowForms.CHECK_PLAN,
