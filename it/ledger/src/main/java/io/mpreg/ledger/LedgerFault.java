@@ -23,6 +23,7 @@ public enum LedgerFault {
     HANGING_STEP,
     CUT,
     BACKLOG,
+    STAGE_CHANGE,
     PAUSE,
     VANISH,
     ISOLATE,

@@ -26,6 +26,9 @@ public final class LedgerRun {
 
     private static final int FLOOD = Routes.DEPTH + WAVE;
 
+    /** The distance between the first processes of two seeds. */
+    private static final long PROCESS_SEEDS = 1_000;
+
     /** Longer than the timeout of a step. */
     private static final Duration STEP_OUTAGE = Duration.ofSeconds(45);
 
@@ -36,6 +39,7 @@ public final class LedgerRun {
     private final Consumer<String> schedule;
     private final SplittableRandom random;
     private final Traffic traffic;
+    private final ProcessTraffic processes;
     private final Judge judge;
     private final SagaJudge sagas;
     private final Findings findings = new Findings();
@@ -66,7 +70,8 @@ public final class LedgerRun {
         random = new SplittableRandom(seed);
         pauses = new Pauses(site::now);
         partners.observe(pauses::answered);
-        traffic = new Traffic(site, tables, pauses, random.nextLong());
+        processes = new ProcessTraffic(site, tables, partners.gate(), PROCESS_SEEDS * seed, schedule);
+        traffic = new Traffic(site, tables, pauses, processes, random.nextLong());
         judge = new Judge(tables);
         sagas = new SagaJudge(tables);
         expect = new Expectations(site, tables, traffic, findings);
@@ -90,6 +95,10 @@ public final class LedgerRun {
             findings.begin(fault);
             pauses.begin();
             int delays = site.databaseDelays();
+            // A failover would lose rows of processes, which its judge does not know.
+            if (fault != LedgerFault.STANDBY) {
+                processes.offerWave();
+            }
             try {
                 make(fault);
             } finally {
@@ -107,6 +116,8 @@ public final class LedgerRun {
         traffic.post(Entry.PARTNERS);
         expect.dueTimeAfter(judge.lastDueTime(), Traffic.PATIENCE);
         finishSagas();
+        findings.addAll(processes.verdict());
+        processes.takeHits().forEach((aim, hits) -> findings.measure(aim.toString(), hits));
         String all = judge.workSoFar();
         expect.awaitWork(Traffic.PATIENCE, "receipts", all);
         partners.writeTo(tables);
@@ -142,6 +153,7 @@ public final class LedgerRun {
             case UPGRADE -> servers.upgrade(begin);
             case STANDBY -> new StandbyFault(expect).make(database, partners, begin);
             case BACKLOG -> new Backlog(expect).make(random.nextInt(site.nodes()), begin);
+            case STAGE_CHANGE -> aimAtStages(begin);
             case LOCKED_TABLE ->
                     lockTable(
                             any(
@@ -182,6 +194,17 @@ public final class LedgerRun {
             }
             connection.rollback();
         }
+    }
+
+    private void aimAtStages(Consumer<Object> begin) throws Exception {
+        if (!site.hasProcesses()) {
+            begin.accept("skipped, because this edition has no processes");
+            return;
+        }
+        begin.accept("each event before and after a commit");
+        partners.expectRetries(Kind.values());
+        traffic.post(Entry.PARTNERS);
+        findings.addAll(processes.aim(0, version));
     }
 
     private void hangSteps(Consumer<Object> begin) throws Exception {

@@ -57,6 +57,7 @@ public final class MockPartners {
     private final List<Held> held = new ArrayList<>();
     private BiConsumer<Kind, Entry> observer = (kind, entry) -> {};
     private volatile Site.Action confirmation = () -> {};
+    private final StageGate gate = new StageGate();
     private long requests;
 
     /** Returns the service as the application of one node reaches it. */
@@ -65,10 +66,30 @@ public final class MockPartners {
             if (request == Request.CONFIRM) {
                 return confirm();
             }
+            if (request == Request.STOPPING) {
+ gate.stopping(node);
+ return Answer.OK;
+}
+            if (request == Request.PLANNING || request == Request.PLANNED) {
+                gate.pass(node, request, entry);
+            }
+            if (request != Request.CHECK && request != Request.NOTIFY) {
+                return answerProcess(request, entry);
+            }
             // Like the read of a socket, this wait ignores an interrupt.
             turn(node, request, kind, entry).join();
             return answer(request, kind, entry);
         };
+    }
+
+    StageGate gate() {
+        return gate;
+    }
+
+    private synchronized Answer answerProcess(Request request, Entry entry) {
+        return request != Request.PLANNED && hit.test(Kind.STEP, entry)
+                ? failures.values().stream().findAny().orElse(Answer.OK)
+                : Answer.OK;
     }
 
     private Answer confirm() throws IOException {

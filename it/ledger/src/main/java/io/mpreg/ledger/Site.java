@@ -1,5 +1,6 @@
 package io.mpreg.ledger;
 
+import io.mpreg.ledger.app.ProcessDesk;
 import io.mpreg.api.MpregClient;
 import io.mpreg.ledger.app.Entry;
 import io.mpreg.ledger.app.Routes;
@@ -64,6 +65,11 @@ public interface Site {
         return false;
     }
 
+    /** Returns whether processes run here. Their children need the room of a usual function. */
+    default boolean hasProcesses() {
+        return Version.hasProcesses(edition()) && calls() >= CALLS;
+    }
+
     /** Returns whether the other nodes go on when one is lost. */
     default boolean hasFailover() {
         return nodes() >= 3;
@@ -97,6 +103,9 @@ public interface Site {
 
     /** Ends the first wait of a saga, at a node. */
     void approve(int node, Saga saga) throws Exception;
+
+    /** Calls {@link ProcessDesk#give} at a node. */
+    boolean give(int node, ProcessDesk.Order order, long process, int stage) throws Exception;
 
     /** Returns a client that does not belong to the application. All nodes must run. */
     MpregClient client();
@@ -185,4 +194,9 @@ public interface Site {
 
     /** Gives all nodes a version, and waits until it runs. */
     void deploy(Version version) throws Exception;
+
+    /** Gives a node its version again, or all nodes if the site cannot single one out. */
+    default void redeploy(int node, Version version) throws Exception {
+        deploy(version);
+    }
 }

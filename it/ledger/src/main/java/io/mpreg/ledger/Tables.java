@@ -39,6 +39,12 @@ public final class Tables implements AutoCloseable {
         Connection connect() throws SQLException;
     }
 
+    /** The way from a row to an object. */
+    @FunctionalInterface
+    interface Reader<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+
     /** Creates the tables in an empty database. No constraint keeps a duplicate booking out. */
     public Tables(Database database) throws SQLException {
         this(database::connect);
@@ -78,6 +84,7 @@ public final class Tables implements AutoCloseable {
         all.add("CREATE VIEW bookings AS " + String.join(" UNION ALL ", booked));
         all.add("CREATE VIEW expected AS " + String.join(" UNION ALL ", expected));
         all.addAll(SagaJudge.SCHEMA);
+        all.add(ProcessTraffic.TABLE);
         return all;
     }
 
@@ -124,7 +131,7 @@ public final class Tables implements AutoCloseable {
     void clear() throws SQLException {
         execute("DROP TABLE IF EXISTS " + String.join(", ", OF_MPREG));
         execute(
-                "TRUNCATE entries, receipts, calls, sagas, saga_steps, saga_ends, named_steps, "
+                "TRUNCATE entries, receipts, calls, sagas, saga_steps, saga_ends, named_steps, process_rows, "
                         + Stream.of(Kind.values())
                                 .map(Kind::table)
                                 .collect(Collectors.joining(", ")));
@@ -189,14 +196,18 @@ public final class Tables implements AutoCloseable {
     }
 
     List<String> texts(String query) throws SQLException {
-        List<String> texts = new ArrayList<>();
+        return rows(query, row -> row.getString(1));
+    }
+
+    <T> List<T> rows(String query, Reader<T> reader) throws SQLException {
+        List<T> all = new ArrayList<>();
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(flavour.translate(query))) {
             while (rows.next()) {
-                texts.add(rows.getString(1));
+                all.add(reader.read(rows));
             }
         }
-        return texts;
+        return all;
     }
 
     /**

@@ -31,6 +31,7 @@ final class Traffic {
     private final Site site;
     private final Tables tables;
     private final Pauses pauses;
+    private final ProcessTraffic processes;
     private final Random random;
 
     /** The sagas that have not had their next transaction. */
@@ -39,10 +40,11 @@ final class Traffic {
     private long lastId;
     private long lastSaga;
 
-    Traffic(Site site, Tables tables, Pauses pauses, long seed) {
+    Traffic(Site site, Tables tables, Pauses pauses, ProcessTraffic processes, long seed) {
         this.site = site;
         this.tables = tables;
         this.pauses = pauses;
+        this.processes = processes;
         this.random = new Random(seed);
         this.lastSaga = random.nextInt(1_000_000) * 1_000L;
     }
@@ -188,10 +190,11 @@ final class Traffic {
     }
 
     /**
-     * Posts entries and sagas at a node until one fails. The database knows whether that one
+     * Posts a process, and then entries and sagas at a node until one fails. The database knows whether that one
      * counts.
      */
     void offer(int entries, int node) {
+        processes.offer(node);
         boolean taken = true;
         for (int i = 0; i < entries && taken; i++) {
             taken = succeeds(() -> offer(node));

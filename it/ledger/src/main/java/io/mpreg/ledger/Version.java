@@ -1,5 +1,9 @@
 package io.mpreg.ledger;
 
+import io.mpreg.ledger.app.ProcessProvider;
+import io.mpreg.ledger.app.ProcessFlows;
+import io.mpreg.ledger.app.ProcessDesk;
+import io.mpreg.ledger.app.ProcessBook;
 import io.mpreg.ledger.app.Bookkeeper;
 import io.mpreg.ledger.app.Desk;
 import io.mpreg.ledger.app.FirstNames;
@@ -17,14 +21,28 @@ public enum Version {
     RENAMED,
     /** Sagas without entries, which makes a run cheaper. */
     SAGAS,
+    /** Processes only, which is cheaper still. */
+    PROCESSES,
     /** No application. */
     ABSENT;
 
-    public List<Class<?>> beans() {
+    /** Returns whether an edition has processes. The older ones also run on older releases. */
+    public static boolean hasProcesses(String edition) {
+        return edition.compareTo("0.6") >= 0;
+    }
+
+    public List<Class<?>> beans(String edition) {
+        return this == ABSENT || !hasProcesses(edition)
+                ? otherBeans()
+                : Stream.concat(otherBeans().stream(), Stream.of(ProcessBook.class, ProcessDesk.class, ProcessFlows.class, ProcessProvider.class)).toList();
+    }
+
+    private List<Class<?>> otherBeans() {
         return switch (this) {
             case FIRST -> sagasAnd(Receivers.class, FirstNames.class);
             case RENAMED -> sagasAnd(Receivers.class, SecondNames.class);
             case SAGAS -> sagasAnd();
+            case PROCESSES -> List.of(Bookkeeper.class);
             case ABSENT -> List.of();
         };
     }

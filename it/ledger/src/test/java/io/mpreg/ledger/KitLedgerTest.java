@@ -39,6 +39,12 @@ class KitLedgerTest {
     /** The highest value of each figure in all seeds. */
     private static final Map<String, Long> HIGHEST = new TreeMap<>();
 
+    /** The sums of a run of processes alone. */
+    private static final Map<String, Long> TOTALS = new TreeMap<>();
+
+    /** The processes that share a cluster there, whose start costs more than a process. */
+    private static final int PROCESSES = 20;
+
     private static DatabaseServer database;
     private static Tables tables;
     private static AgroalDataSource pool;
@@ -91,6 +97,7 @@ class KitLedgerTest {
     @AfterAll
     static void printFigures() {
         HIGHEST.forEach((name, value) -> System.out.println("highest " + name + " " + value));
+        TOTALS.forEach((name, total) -> System.out.println("total " + name + " " + total));
     }
 
     /**
@@ -100,6 +107,12 @@ class KitLedgerTest {
      */
     @TestFactory
     Stream<DynamicTest> everyDurableMethodTakesEffectOnce() {
+        int first = Integer.getInteger("ledger.first", 0);
+        int processes = Integer.getInteger("ledger.processes", 0);
+        if (processes > 0) {
+            return IntStream.iterate(first, seed -> seed < first + processes, seed -> seed + PROCESSES)
+                    .mapToObj(seed -> DynamicTest.dynamicTest("processes from " + seed, () -> runProcesses(seed)));
+        }
         String chosen = System.getProperty("ledger.faults", "");
         List<LedgerFault> faults =
                 LedgerFault.parse(chosen, Integer.getInteger("ledger.nodes", 3) > 1).stream()
@@ -107,7 +120,6 @@ class KitLedgerTest {
                         .filter(KitLedgerTest::isPossible)
                         .toList();
         assumeFalse(faults.isEmpty(), "none of the faults is possible");
-        int first = Integer.getInteger("ledger.first", 0);
         return IntStream.range(first, first + Integer.getInteger("ledger.seeds", faults.size()))
                 .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed, faults)));
     }
@@ -134,11 +146,7 @@ class KitLedgerTest {
         List<String> schedule = new ArrayList<>();
         Supplier<String> title = () -> "seed %d, nodes %d, %s".formatted(seed, nodes, schedule);
         MockPartners partners = new MockPartners();
-        if (GIVEN.isPresent()) {
-            GIVEN.get().renew(tables);
-        } else {
-            tables.clear();
-        }
+        clearTables();
         // A rename fills a function, which is quicker with a small one.
         boolean renames = rounds == 1 && faults.get(seed % faults.size()) == LedgerFault.RENAME;
         int calls = renames ? Routes.DEPTH : Site.CALLS;
@@ -170,6 +178,35 @@ class KitLedgerTest {
         findings.figures()
                 .forEach((name, series) -> HIGHEST.merge(name, (long) series.max(), Math::max));
         assertThat(violations).as(title).isEmpty();
+    }
+
+    private static void clearTables() throws SQLException {
+        if (GIVEN.isPresent()) {
+            GIVEN.get().renew(tables);
+        } else {
+            tables.clear();
+        }
+    }
+
+    /** Runs processes without other work or faults, on a node, a pair and three nodes in turn. */
+    private static void runProcesses(int first) throws Exception {
+        int nodes = Integer.getInteger("ledger.nodes", 1 + first / PROCESSES % 3);
+        List<String> schedule = new ArrayList<>();
+        MockPartners partners = new MockPartners();
+        clearTables();
+        List<Violation> violations = new ArrayList<>();
+        try (KitSite site = new KitSite(nodes, Version.PROCESSES, Site.CALLS, pool, partners, first)) {
+            ProcessTraffic processes = new ProcessTraffic(site, tables, partners.gate(), first, schedule::add);
+            violations.addAll(processes.aim(PROCESSES, Version.PROCESSES));
+            violations.addAll(processes.verdict());
+            processes.takeHits().forEach((aim, hits) -> TOTALS.merge(aim.toString(), (long) hits, Long::sum));
+        }
+        for (String kind : tables.texts("SELECT kind FROM process_rows")) {
+            TOTALS.merge("rows " + kind, 1L, Long::sum);
+        }
+        String title = "processes from %d, nodes %d".formatted(first, nodes);
+        System.out.println(title + ": " + (violations.isEmpty() ? "ok" : violations));
+        assertThat(violations).as("%s, %s", title, schedule).isEmpty();
     }
 
     private static boolean fits(LedgerFault fault, int nodes) {

@@ -1,5 +1,7 @@
 package io.mpreg.ledger;
 
+import io.mpreg.ledger.app.AfterCommit;
+import io.mpreg.ledger.app.ProcessDesk;
 import com.arjuna.ats.jta.common.JTAEnvironmentBean;
 import com.arjuna.ats.jta.common.jtaPropertyManager;
 import io.agroal.api.AgroalDataSource;
@@ -65,6 +67,11 @@ final class KitSite implements Site, AutoCloseable {
         @Named(DATA_SOURCE)
         DataSource database(TransactionSynchronizationRegistry jta) {
             return link.to(around.pool, jta);
+        }
+
+        @Produces
+        AfterCommit afterCommit(TransactionSynchronizationRegistry jta) {
+            return new AfterCommit(jta);
         }
 
         @Produces
@@ -144,10 +151,10 @@ final class KitSite implements Site, AutoCloseable {
         return AgroalDataSource.from(configuration);
     }
 
-    private static Class<?>[] beans(Version version) {
+    private Class<?>[] beans(Version version) {
         return version == Version.ABSENT
                 ? new Class<?>[0]
-                : Stream.concat(version.beans().stream(), Stream.of(Resources.class))
+                : Stream.concat(version.beans(edition).stream(), Stream.of(Resources.class))
                         .toArray(Class<?>[]::new);
     }
 
@@ -210,6 +217,11 @@ final class KitSite implements Site, AutoCloseable {
     @Override
     public void approve(int node, Saga saga) {
         bean(node, SagaDesk.class).approve(saga);
+    }
+
+    @Override
+    public boolean give(int node, ProcessDesk.Order order, long process, int stage) throws SQLException {
+        return ProcessDesk.give(bean(node, ProcessDesk.class), order, process, stage);
     }
 
     @Override
@@ -352,6 +364,12 @@ final class KitSite implements Site, AutoCloseable {
         if (version != Version.ABSENT) {
             numberNodes();
         }
+    }
+
+    @Override
+    public void redeploy(int node, Version version) {
+        cluster.nodes().get(node).restartWith(beans(version));
+        numberNodes();
     }
 
     @Override

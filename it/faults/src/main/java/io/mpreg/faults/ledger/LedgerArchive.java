@@ -1,5 +1,9 @@
 package io.mpreg.faults.ledger;
 
+import io.mpreg.ledger.app.ProcessSteps;
+import io.mpreg.ledger.app.ProcessStage;
+import io.mpreg.ledger.app.ProcessRow;
+import io.mpreg.ledger.app.AfterCommit;
 import io.mpreg.bench.WebArchive;
 import io.mpreg.bench.server.Database;
 import io.mpreg.ledger.Site;
@@ -15,7 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.ArrayList;
 import org.eclipse.microprofile.faulttolerance.exceptions.CircuitBreakerOpenException;
 
 /** The ledger's WAR, for an edition. */
@@ -26,6 +30,7 @@ record LedgerArchive(Path root, Path folder, String edition) {
 
     private static final List<Class<?>> VALUES =
             List.of(
+                    AfterCommit.class,
                     Entry.class,
                     Kind.class,
                     Receipt.class,
@@ -51,8 +56,13 @@ record LedgerArchive(Path root, Path folder, String edition) {
                                         .formatted(deployment));
         if (version != Version.ABSENT) {
             war.type(WEB + "DeskServlet").type(WEB + "ServerResources");
-            for (Class<?> type :
-                    Stream.concat(VALUES.stream(), version.beans().stream()).toList()) {
+            List<Class<?>> types = new ArrayList<>(VALUES);
+            types.addAll(version.beans(edition));
+            if (Version.hasProcesses(edition)) {
+                war.type(WEB + "ProcessServlet");
+                types.addAll(List.of(ProcessRow.class, ProcessStage.class, ProcessSteps.class));
+            }
+            for (Class<?> type : types) {
                 for (Class<?> member : type.getNestMembers()) {
                     war.type(member.getName());
                 }

@@ -1,5 +1,6 @@
 package io.mpreg.faults.ledger;
 
+import io.mpreg.ledger.app.ProcessDesk;
 import io.mpreg.api.MpregClient;
 import io.mpreg.bench.Await;
 import io.mpreg.bench.server.BuildTree;
@@ -167,6 +168,12 @@ final class ServerSite implements Site, AutoCloseable {
     @Override
     public void approve(int node, Saga saga) throws IOException, InterruptedException {
         desk(node, "approve?id=" + saga.id());
+    }
+
+    @Override
+    public boolean give(int node, ProcessDesk.Order order, long process, int stage) throws IOException, InterruptedException {
+        String path = "processes?order=%s&id=%s&stage=%s".formatted(order, process, stage);
+        return Boolean.parseBoolean(ask(rig.nodes().get(node), path));
     }
 
     private void desk(int node, String request) throws IOException, InterruptedException {

@@ -12,7 +12,15 @@ public interface PartnerService {
         /** After that row is written. */
         NOTIFY,
         /** The last act of {@link Desk#startAndPost} before its commit. */
-        CONFIRM
+        CONFIRM,
+        /** After the row of a process's step or compensation. */
+        PROCESS,
+        /** Just before a planning step commits. The id is ten times its process plus its stage. */
+        PLANNING,
+        /** Just after that commit. */
+        PLANNED,
+        /** The application begins to stop. */
+        STOPPING
     }
 
     /** The outcome of a request. */

@@ -1,5 +1,6 @@
 package io.mpreg.faults.ledger.web;
 
+import io.mpreg.ledger.app.AfterCommit;
 import io.mpreg.bench.server.Database;
 import io.mpreg.ledger.app.PartnerService;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,6 +21,12 @@ public class ServerResources {
     @SuppressWarnings("BanJNDI") // the name is a constant
     DataSource database() throws NamingException {
         return InitialContext.doLookup(Database.JNDI_NAME);
+    }
+
+    @Produces
+    @SuppressWarnings("BanJNDI") // the name is a constant
+    AfterCommit afterCommit() throws NamingException {
+        return new AfterCommit(InitialContext.doLookup("java:comp/TransactionSynchronizationRegistry"));
     }
 
     @Produces
