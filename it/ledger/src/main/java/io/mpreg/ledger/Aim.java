@@ -26,6 +26,8 @@ record Aim(Shot shot, boolean committed) {
 
     @Override
     public String toString() {
-        return shot.name().toLowerCase(Locale.ROOT) + (committed ? "_after" : "_before") + "_commit";
+        return shot.name().toLowerCase(Locale.ROOT)
+                + (committed ? "_after" : "_before")
+                + "_commit";
     }
 }

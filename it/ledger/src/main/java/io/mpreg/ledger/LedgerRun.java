@@ -70,7 +70,8 @@ public final class LedgerRun {
         random = new SplittableRandom(seed);
         pauses = new Pauses(site::now);
         partners.observe(pauses::answered);
-        processes = new ProcessTraffic(site, tables, partners.gate(), PROCESS_SEEDS * seed, schedule);
+        processes =
+                new ProcessTraffic(site, tables, partners.gate(), PROCESS_SEEDS * seed, schedule);
         traffic = new Traffic(site, tables, pauses, processes, random.nextLong());
         judge = new Judge(tables);
         sagas = new SagaJudge(tables);

@@ -67,9 +67,9 @@ public final class MockPartners {
                 return confirm();
             }
             if (request == Request.STOPPING) {
- gate.stopping(node);
- return Answer.OK;
-}
+                gate.stopping(node);
+                return Answer.OK;
+            }
             if (request == Request.PLANNING || request == Request.PLANNED) {
                 gate.pass(node, request, entry);
             }

@@ -76,7 +76,8 @@ final class ProcessJudge {
 
     private void checkRows() {
         Set<List<Object>> seen = new HashSet<>();
-        long end = process.rows(Event.ENDED).mapToLong(ProcessRow::seq).min().orElse(Long.MAX_VALUE);
+        long end =
+                process.rows(Event.ENDED).mapToLong(ProcessRow::seq).min().orElse(Long.MAX_VALUE);
         for (ProcessRow row :
                 process.rows(Event.STEP, Event.UNDO, Event.PLAN, Event.ENDED).toList()) {
             rejectIf(!seen.add(List.of(row.event(), row.stage(), row.slot())), "doubled", row);
@@ -182,7 +183,8 @@ final class ProcessJudge {
                     "stage " + stage.number());
         }
         if (process.hasSucceeded()) {
-            process.rows(Event.SIGNAL_REFUSED).forEach(row -> rejectIf(true, "signal refused", row));
+            process.rows(Event.SIGNAL_REFUSED)
+                    .forEach(row -> rejectIf(true, "signal refused", row));
         }
     }
 
@@ -210,8 +212,7 @@ final class ProcessJudge {
                         && process.hasSucceeded()
                         && process.stages().stream()
                                 .anyMatch(
-                                        stage ->
-                                                stage.number() > held && !stage.tasks().isEmpty()),
+                                        stage -> stage.number() > held && !stage.tasks().isEmpty()),
                 "not stopped",
                 "it has succeeded with steps after " + cancellation);
     }
@@ -234,9 +235,7 @@ final class ProcessJudge {
         boolean wasPlanning = process.row(Event.CANCELLED, last.number(), 0).isPresent();
         boolean stoppedItself =
                 process.id() == ProcessStage.root(process.id()) && !wasCancelled(process);
-        return wasPlanning
-                || stoppedItself
-                || tasks(round).noneMatch(this::isUndone);
+        return wasPlanning || stoppedItself || tasks(round).noneMatch(this::isUndone);
     }
 
     private boolean isUndone(Task task) {
@@ -302,7 +301,8 @@ final class ProcessJudge {
 
     private void checkReason() {
         boolean refused =
- process.family().anyMatch(member -> new ProcessJudge(member, found).hasReachedRefusal());
+                process.family()
+                        .anyMatch(member -> new ProcessJudge(member, found).hasReachedRefusal());
         rejectIf(
                 process.state().isPresent()
                         && !process.hasSucceeded()

@@ -1,6 +1,5 @@
 package io.mpreg.ledger;
 
-import org.jspecify.annotations.Nullable;
 import io.mpreg.ledger.Aim.Shot;
 import io.mpreg.ledger.StageGate.Hold;
 import io.mpreg.ledger.app.ProcessDesk.Order;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The processes of a run, and the events that are aimed at their changes of stage. */
 final class ProcessTraffic {
@@ -65,7 +65,8 @@ final class ProcessTraffic {
     /**
      * Prepares the processes of a run.
      *
-     * @param seed decides the events and the shape of the first process; the next have the next seeds
+     * @param seed decides the events and the shape of the first process; the next have the next
+     *     seeds
      */
     ProcessTraffic(Site site, Tables tables, StageGate gate, long seed, Consumer<String> schedule) {
         this.site = site;
@@ -236,7 +237,9 @@ final class ProcessTraffic {
             hold.release();
         }
         if (random.nextInt(!strikes && isWanted(Shot.CANCELLATION, hold) ? 1 : 4) == 0) {
-            cancel(random.nextInt(4) > 0 ? hold.process() : ProcessStage.root(hold.process()), hold);
+            cancel(
+                    random.nextInt(4) > 0 ? hold.process() : ProcessStage.root(hold.process()),
+                    hold);
         }
         if (strikes && hold.lasts()) {
             strike(isWanted(Shot.KILL, hold) ? Shot.KILL : Shot.REDEPLOYMENT, hold);
@@ -351,7 +354,9 @@ final class ProcessTraffic {
 
     private List<ProcessRow> rows(long after) throws SQLException {
         return tables.rows(
-                "SELECT seq, kind, id, stage, slot, amount FROM process_rows WHERE id > " + after + " ORDER BY seq",
+                "SELECT seq, kind, id, stage, slot, amount FROM process_rows WHERE id > "
+                        + after
+                        + " ORDER BY seq",
                 row ->
                         new ProcessRow(
                                 row.getLong(1),

@@ -1,8 +1,8 @@
 package io.mpreg.ledger;
 
-import io.mpreg.ledger.app.ProcessDesk;
 import io.mpreg.api.MpregClient;
 import io.mpreg.ledger.app.Entry;
+import io.mpreg.ledger.app.ProcessDesk;
 import io.mpreg.ledger.app.Routes;
 import io.mpreg.ledger.app.Saga;
 import io.mpreg.wire.Fields;

@@ -190,8 +190,8 @@ final class Traffic {
     }
 
     /**
-     * Posts a process, and then entries and sagas at a node until one fails. The database knows whether that one
-     * counts.
+     * Posts a process, and then entries and sagas at a node until one fails. The database knows
+     * whether that one counts.
      */
     void offer(int entries, int node) {
         processes.offer(node);

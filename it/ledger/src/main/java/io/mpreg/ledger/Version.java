@@ -1,12 +1,12 @@
 package io.mpreg.ledger;
 
-import io.mpreg.ledger.app.ProcessProvider;
-import io.mpreg.ledger.app.ProcessFlows;
-import io.mpreg.ledger.app.ProcessDesk;
-import io.mpreg.ledger.app.ProcessBook;
 import io.mpreg.ledger.app.Bookkeeper;
 import io.mpreg.ledger.app.Desk;
 import io.mpreg.ledger.app.FirstNames;
+import io.mpreg.ledger.app.ProcessBook;
+import io.mpreg.ledger.app.ProcessDesk;
+import io.mpreg.ledger.app.ProcessFlows;
+import io.mpreg.ledger.app.ProcessProvider;
 import io.mpreg.ledger.app.ReceiptClerk;
 import io.mpreg.ledger.app.Receivers;
 import io.mpreg.ledger.app.SagaDesk;
@@ -34,7 +34,14 @@ public enum Version {
     public List<Class<?>> beans(String edition) {
         return this == ABSENT || !hasProcesses(edition)
                 ? otherBeans()
-                : Stream.concat(otherBeans().stream(), Stream.of(ProcessBook.class, ProcessDesk.class, ProcessFlows.class, ProcessProvider.class)).toList();
+                : Stream.concat(
+                                otherBeans().stream(),
+                                Stream.of(
+                                        ProcessBook.class,
+                                        ProcessDesk.class,
+                                        ProcessFlows.class,
+                                        ProcessProvider.class))
+                        .toList();
     }
 
     private List<Class<?>> otherBeans() {

@@ -110,8 +110,12 @@ class KitLedgerTest {
         int first = Integer.getInteger("ledger.first", 0);
         int processes = Integer.getInteger("ledger.processes", 0);
         if (processes > 0) {
-            return IntStream.iterate(first, seed -> seed < first + processes, seed -> seed + PROCESSES)
-                    .mapToObj(seed -> DynamicTest.dynamicTest("processes from " + seed, () -> runProcesses(seed)));
+            return IntStream.iterate(
+                            first, seed -> seed < first + processes, seed -> seed + PROCESSES)
+                    .mapToObj(
+                            seed ->
+                                    DynamicTest.dynamicTest(
+                                            "processes from " + seed, () -> runProcesses(seed)));
         }
         String chosen = System.getProperty("ledger.faults", "");
         List<LedgerFault> faults =
@@ -195,11 +199,15 @@ class KitLedgerTest {
         MockPartners partners = new MockPartners();
         clearTables();
         List<Violation> violations = new ArrayList<>();
-        try (KitSite site = new KitSite(nodes, Version.PROCESSES, Site.CALLS, pool, partners, first)) {
-            ProcessTraffic processes = new ProcessTraffic(site, tables, partners.gate(), first, schedule::add);
+        try (KitSite site =
+                new KitSite(nodes, Version.PROCESSES, Site.CALLS, pool, partners, first)) {
+            ProcessTraffic processes =
+                    new ProcessTraffic(site, tables, partners.gate(), first, schedule::add);
             violations.addAll(processes.aim(PROCESSES, Version.PROCESSES));
             violations.addAll(processes.verdict());
-            processes.takeHits().forEach((aim, hits) -> TOTALS.merge(aim.toString(), (long) hits, Long::sum));
+            processes
+                    .takeHits()
+                    .forEach((aim, hits) -> TOTALS.merge(aim.toString(), (long) hits, Long::sum));
         }
         for (String kind : tables.texts("SELECT kind FROM process_rows")) {
             TOTALS.merge("rows " + kind, 1L, Long::sum);

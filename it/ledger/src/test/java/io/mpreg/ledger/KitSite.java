@@ -1,7 +1,5 @@
 package io.mpreg.ledger;
 
-import io.mpreg.ledger.app.AfterCommit;
-import io.mpreg.ledger.app.ProcessDesk;
 import com.arjuna.ats.jta.common.JTAEnvironmentBean;
 import com.arjuna.ats.jta.common.jtaPropertyManager;
 import io.agroal.api.AgroalDataSource;
@@ -15,9 +13,11 @@ import io.mpreg.api.MpregException;
 import io.mpreg.bench.UsageException;
 import io.mpreg.bench.server.Database;
 import io.mpreg.bench.server.TestUsers;
+import io.mpreg.ledger.app.AfterCommit;
 import io.mpreg.ledger.app.Desk;
 import io.mpreg.ledger.app.Entry;
 import io.mpreg.ledger.app.PartnerService;
+import io.mpreg.ledger.app.ProcessDesk;
 import io.mpreg.ledger.app.Saga;
 import io.mpreg.ledger.app.SagaDesk;
 import io.mpreg.test.TestCluster;
@@ -220,7 +220,8 @@ final class KitSite implements Site, AutoCloseable {
     }
 
     @Override
-    public boolean give(int node, ProcessDesk.Order order, long process, int stage) throws SQLException {
+    public boolean give(int node, ProcessDesk.Order order, long process, int stage)
+            throws SQLException {
         return ProcessDesk.give(bean(node, ProcessDesk.class), order, process, stage);
     }
 

@@ -43,7 +43,16 @@ class ProcessJudgeTest {
         return switch (number) {
             case 1 -> stage(ROOT, 1, Link.REPEAT, false, Action.WRITE);
             case 2 -> stage(ROOT, 2, Link.THEN, false, Action.WRITE, Action.WAIT);
-            default -> stage(ROOT, 3, Link.LAST, decision == 1, Action.CHILD, Action.CHOOSE, Action.PATH, Action.JOIN);
+            default ->
+                    stage(
+                            ROOT,
+                            3,
+                            Link.LAST,
+                            decision == 1,
+                            Action.CHILD,
+                            Action.CHOOSE,
+                            Action.PATH,
+                            Action.JOIN);
         };
     }
 
@@ -55,7 +64,12 @@ class ProcessJudgeTest {
             List<Task> layer = new ArrayList<>();
             for (int path = 0; path < (action == Action.PATH ? 2 : 1); path++) {
                 layer.add(
-                        new Task(process, number, ++slot, action, action == Action.WRITE,
+                        new Task(
+                                process,
+                                number,
+                                ++slot,
+                                action,
+                                action == Action.WRITE,
                                 refuses && action == Action.CHOOSE,
                                 action == Action.CHILD ? CHILD : path));
             }
@@ -64,7 +78,9 @@ class ProcessJudgeTest {
         return new ProcessStage(process, number, layers, link, false);
     }
 
-    /** Reads a word such as {@code b}, {@code -b} for its undoing, or {@code join=4} with an amount. */
+    /**
+     * Reads a word such as {@code b}, {@code -b} for its undoing, or {@code join=4} with an amount.
+     */
     private static ProcessRow row(int seq, String word) {
         List<String> parts = List.of(word.split("=", -1));
         String name = parts.getFirst();
@@ -88,12 +104,23 @@ class ProcessJudgeTest {
                     case "cancel1" -> new ProcessRow(seq, Event.CANCELLED, ROOT, 1, 0, 0);
                     case "cancel2" -> new ProcessRow(seq, Event.CANCELLED, ROOT, 2, 0, 0);
                     default ->
-                            new ProcessRow(seq, Event.ENDED, name.startsWith("child:") ? CHILD : ROOT, 0, 0,
+                            new ProcessRow(
+                                    seq,
+                                    Event.ENDED,
+                                    name.startsWith("child:") ? CHILD : ROOT,
+                                    0,
+                                    0,
                                     WorkflowState.valueOf(name.replace("child:", "")).ordinal());
                 };
         return parts.size() == 1
                 ? row
-                : new ProcessRow(seq, row.event(), row.process(), row.stage(), row.slot(), Integer.parseInt(parts.getLast()));
+                : new ProcessRow(
+                        seq,
+                        row.event(),
+                        row.process(),
+                        row.stage(),
+                        row.slot(),
+                        Integer.parseInt(parts.getLast()));
     }
 
     private static Stream<String> brokenRules(String history) {
@@ -101,7 +128,9 @@ class ProcessJudgeTest {
         for (String word : ("start " + history).split(" +", -1)) {
             rows.add(row(rows.size() + 1, word));
         }
-        return ProcessJudge.verdict(rows, ProcessJudgeTest::shape).stream().map(Violation::rule).distinct();
+        return ProcessJudge.verdict(rows, ProcessJudgeTest::shape).stream()
+                .map(Violation::rule)
+                .distinct();
     }
 
     @ParameterizedTest

@@ -1,9 +1,5 @@
 package io.mpreg.faults.ledger;
 
-import io.mpreg.ledger.app.ProcessSteps;
-import io.mpreg.ledger.app.ProcessStage;
-import io.mpreg.ledger.app.ProcessRow;
-import io.mpreg.ledger.app.AfterCommit;
 import io.mpreg.bench.WebArchive;
 import io.mpreg.bench.server.Database;
 import io.mpreg.ledger.Site;
@@ -11,15 +7,18 @@ import io.mpreg.ledger.Version;
 import io.mpreg.ledger.app.Entry;
 import io.mpreg.ledger.app.Kind;
 import io.mpreg.ledger.app.PartnerService;
+import io.mpreg.ledger.app.ProcessRow;
+import io.mpreg.ledger.app.ProcessStage;
+import io.mpreg.ledger.app.ProcessSteps;
 import io.mpreg.ledger.app.Receipt;
 import io.mpreg.ledger.app.Routes;
 import io.mpreg.ledger.app.Saga;
 import io.mpreg.ledger.app.SagaSteps;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.ArrayList;
 import org.eclipse.microprofile.faulttolerance.exceptions.CircuitBreakerOpenException;
 
 /** The ledger's WAR, for an edition. */
@@ -27,10 +26,10 @@ record LedgerArchive(Path root, Path folder, String edition) {
 
     // By name: this process lacks the Jakarta APIs to load them.
     private static final String WEB = "io.mpreg.faults.ledger.web.";
+    private static final String AFTER_COMMIT = "io.mpreg.ledger.app.AfterCommit";
 
     private static final List<Class<?>> VALUES =
             List.of(
-                    AfterCommit.class,
                     Entry.class,
                     Kind.class,
                     Receipt.class,
@@ -56,6 +55,7 @@ record LedgerArchive(Path root, Path folder, String edition) {
                                         .formatted(deployment));
         if (version != Version.ABSENT) {
             war.type(WEB + "DeskServlet").type(WEB + "ServerResources");
+            war.type(AFTER_COMMIT).type(AFTER_COMMIT + "$Call").type(AFTER_COMMIT + "$Hook");
             List<Class<?>> types = new ArrayList<>(VALUES);
             types.addAll(version.beans(edition));
             if (Version.hasProcesses(edition)) {

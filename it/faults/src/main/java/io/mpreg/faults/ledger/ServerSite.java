@@ -1,6 +1,5 @@
 package io.mpreg.faults.ledger;
 
-import io.mpreg.ledger.app.ProcessDesk;
 import io.mpreg.api.MpregClient;
 import io.mpreg.bench.Await;
 import io.mpreg.bench.server.BuildTree;
@@ -14,6 +13,7 @@ import io.mpreg.faults.rig.RigNode;
 import io.mpreg.ledger.Site;
 import io.mpreg.ledger.Version;
 import io.mpreg.ledger.app.Entry;
+import io.mpreg.ledger.app.ProcessDesk;
 import io.mpreg.ledger.app.Saga;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
@@ -171,7 +171,8 @@ final class ServerSite implements Site, AutoCloseable {
     }
 
     @Override
-    public boolean give(int node, ProcessDesk.Order order, long process, int stage) throws IOException, InterruptedException {
+    public boolean give(int node, ProcessDesk.Order order, long process, int stage)
+            throws IOException, InterruptedException {
         String path = "processes?order=%s&id=%s&stage=%s".formatted(order, process, stage);
         return Boolean.parseBoolean(ask(rig.nodes().get(node), path));
     }

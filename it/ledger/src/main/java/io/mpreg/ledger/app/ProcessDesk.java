@@ -1,9 +1,5 @@
 package io.mpreg.ledger.app;
 
-import java.io.IOException;
-import jakarta.enterprise.event.Shutdown;
-import jakarta.enterprise.event.Observes;
-import jakarta.annotation.Priority;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
@@ -11,9 +7,13 @@ import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.Signal;
 import io.mpreg.ledger.app.ProcessRow.Event;
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Shutdown;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import java.io.IOException;
 import java.sql.SQLException;
 
 /** The place where processes are started, signalled and cancelled, and their ends are noted. */

@@ -82,7 +82,8 @@ public class ProcessProvider implements ProcessSteps {
     }
 
     private void tell(Request request, long process, int stage) throws IOException {
-        books.call(request, Kind.STEP, new Entry(process * 10 + stage, Entry.of(process).partner()));
+        books.call(
+                request, Kind.STEP, new Entry(process * 10 + stage, Entry.of(process).partner()));
     }
 
     private static void refuseIf(boolean refuses) {

@@ -1,7 +1,7 @@
 package io.mpreg.faults.ledger.web;
 
-import io.mpreg.ledger.app.AfterCommit;
 import io.mpreg.bench.server.Database;
+import io.mpreg.ledger.app.AfterCommit;
 import io.mpreg.ledger.app.PartnerService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -26,7 +26,8 @@ public class ServerResources {
     @Produces
     @SuppressWarnings("BanJNDI") // the name is a constant
     AfterCommit afterCommit() throws NamingException {
-        return new AfterCommit(InitialContext.doLookup("java:comp/TransactionSynchronizationRegistry"));
+        return new AfterCommit(
+                InitialContext.doLookup("java:comp/TransactionSynchronizationRegistry"));
     }
 
     @Produces
