@@ -98,7 +98,7 @@ public final class LedgerRun {
             int delays = site.databaseDelays();
             // A failover would lose rows of processes, which its judge does not know.
             if (fault != LedgerFault.STANDBY) {
-                processes.offerWave();
+                processes.offerWave(1);
             }
             try {
                 make(fault);

@@ -93,11 +93,7 @@ final class ProcessTraffic {
         }
     }
 
-    void offerWave() {
-        offerWave(WAVE);
-    }
-
-    private void offerWave(int size) {
+    void offerWave(int size) {
         for (int i = 0; i < size; i++) {
             offer(anyNode());
         }
