@@ -13,9 +13,11 @@ import io.mpreg.api.MpregException;
 import io.mpreg.bench.UsageException;
 import io.mpreg.bench.server.Database;
 import io.mpreg.bench.server.TestUsers;
+import io.mpreg.ledger.app.AfterCommit;
 import io.mpreg.ledger.app.Desk;
 import io.mpreg.ledger.app.Entry;
 import io.mpreg.ledger.app.PartnerService;
+import io.mpreg.ledger.app.ProcessDesk;
 import io.mpreg.ledger.app.Saga;
 import io.mpreg.ledger.app.SagaDesk;
 import io.mpreg.test.TestCluster;
@@ -65,6 +67,11 @@ final class KitSite implements Site, AutoCloseable {
         @Named(DATA_SOURCE)
         DataSource database(TransactionSynchronizationRegistry jta) {
             return link.to(around.pool, jta);
+        }
+
+        @Produces
+        AfterCommit afterCommit(TransactionSynchronizationRegistry jta) {
+            return new AfterCommit(jta);
         }
 
         @Produces
@@ -144,10 +151,10 @@ final class KitSite implements Site, AutoCloseable {
         return AgroalDataSource.from(configuration);
     }
 
-    private static Class<?>[] beans(Version version) {
+    private Class<?>[] beans(Version version) {
         return version == Version.ABSENT
                 ? new Class<?>[0]
-                : Stream.concat(version.beans().stream(), Stream.of(Resources.class))
+                : Stream.concat(version.beans(edition).stream(), Stream.of(Resources.class))
                         .toArray(Class<?>[]::new);
     }
 
@@ -210,6 +217,12 @@ final class KitSite implements Site, AutoCloseable {
     @Override
     public void approve(int node, Saga saga) {
         bean(node, SagaDesk.class).approve(saga);
+    }
+
+    @Override
+    public boolean give(int node, ProcessDesk.Order order, long process, int stage)
+            throws SQLException {
+        return ProcessDesk.give(bean(node, ProcessDesk.class), order, process, stage);
     }
 
     @Override
@@ -352,6 +365,12 @@ final class KitSite implements Site, AutoCloseable {
         if (version != Version.ABSENT) {
             numberNodes();
         }
+    }
+
+    @Override
+    public void redeploy(int node, Version version) {
+        cluster.nodes().get(node).restartWith(beans(version));
+        numberNodes();
     }
 
     @Override

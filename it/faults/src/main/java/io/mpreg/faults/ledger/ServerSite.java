@@ -13,6 +13,7 @@ import io.mpreg.faults.rig.RigNode;
 import io.mpreg.ledger.Site;
 import io.mpreg.ledger.Version;
 import io.mpreg.ledger.app.Entry;
+import io.mpreg.ledger.app.ProcessDesk;
 import io.mpreg.ledger.app.Saga;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
@@ -167,6 +168,13 @@ final class ServerSite implements Site, AutoCloseable {
     @Override
     public void approve(int node, Saga saga) throws IOException, InterruptedException {
         desk(node, "approve?id=" + saga.id());
+    }
+
+    @Override
+    public boolean give(int node, ProcessDesk.Order order, long process, int stage)
+            throws IOException, InterruptedException {
+        String path = "processes?order=%s&id=%s&stage=%s".formatted(order, process, stage);
+        return Boolean.parseBoolean(ask(rig.nodes().get(node), path));
     }
 
     private void desk(int node, String request) throws IOException, InterruptedException {
