@@ -161,7 +161,7 @@ class StepTableTest extends OutboxFixture {
     void eachKindOfRowGoesAfterItsRoundAndOneWithoutARoundAfterItsWorkflow() throws Exception {
         List<StepKey> staying = List.of(inRound(0), inRound(300), inRound(301));
         staying.forEach(key -> rows.insert(call(), key, VALUE));
-        rows.begin(call(), inRound(299)).test(VALUE);
+        assertThat(rows.begin(call(), inRound(299)).test(VALUE)).isTrue();
         rows.insert(call(), inRound(1), StepOutcome.VOID);
         rows.insert(call(), inRound(2), StepOutcome.UNDONE);
         openRound = 300;

@@ -18,8 +18,8 @@ import io.mpreg.wire.rpc.WorkflowOptions;
 import io.mpreg.wire.text.LogText;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -248,7 +248,7 @@ public final class StageRules {
         if (graph.commands().stream().allMatch(step -> step.conditions().isEmpty())) {
             return;
         }
-        Map<Condition, ValueCondition> tests = new IdentityHashMap<>();
+        Map<Condition, ValueCondition> tests = new HashMap<>();
         for (CommandPlan step : graph.commands()) {
             for (int i = 0; i < step.conditions().size(); i++) {
                 tests.put(step.command().conditions().get(i), step.conditions().get(i).test());

@@ -263,7 +263,9 @@ final class Workflow implements WorkflowView.Present {
         try {
             calls.report();
             calls.suspend();
+            // A loop would otherwise collect an entry for each wait and each child.
             resident.overdue = Map.of();
+            store.services.expectations().forget(resident);
             next = loader.get();
         } catch (RuntimeException e) {
             successor.completeExceptionally(e);
