@@ -275,7 +275,7 @@ class StageChangeTest {
                 stage ->
                         plan(
                                 child(2, "x", undoable(1, "a")),
-                                child(2, "y", undoable(1, "a"), undoable(1, "b")),
+                                child(2, "y", undoable(1, "a"), undoable(1, "b").delay(MONTH)),
                                 step(2, "wait", "do").delay(MONTH));
         for (boolean crashes : List.of(false, true)) {
             atEachWrite(
@@ -316,6 +316,20 @@ class StageChangeTest {
                                                                 key.replace(".undo", "")
                                                                         + ".undo"));
                     });
+        }
+    }
+
+    @Test
+    void aStopThatOvertakesTheLookAtAChildStillReachesIt() {
+        plans = stage -> plan(child(2, "x", undoable(1, "a").delay(MONTH)));
+        for (int seed = 0; seed < 60; seed++) {
+            fixture = RpcFixture.durable(seed);
+            start();
+
+            var unused = List.of(rpc().retryAsync("r"), rpc().cancelAsync("r"));
+            fixture.drain();
+
+            assertThat(state("r")).as("seed %d", seed).isEqualTo(WorkflowState.CANCELLED);
         }
     }
 

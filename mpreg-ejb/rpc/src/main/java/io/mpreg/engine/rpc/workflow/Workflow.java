@@ -459,6 +459,10 @@ final class Workflow implements WorkflowView.Present {
             return;
         }
         long now = tried.now();
+        if (plan.isChild() && stopping.hasBegun() && tried.from() != StepState.SETTLING) {
+            // The stop came during this try, so the child has yet to hear of it.
+            resident.news().add(index);
+        }
         // After a stop no plan runs, so any value settles its step.
         Verdicts.Verdict verdict =
                 verdicts.of(
