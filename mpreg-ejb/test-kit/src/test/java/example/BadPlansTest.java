@@ -105,6 +105,17 @@ class BadPlansTest extends StageFixture {
     }
 
     @Test
+    void aChildThatIsDefinedAndDropped() {
+        start(1);
+        assertFault(
+                (next, number, given) -> {
+                    define("c").call(work::make, "forgotten");
+                    return next.last();
+                },
+                "it has defined workflow 'c' and dropped it; pass it to next.child");
+    }
+
+    @Test
     void noStage() {
         start(1);
         assertFault((next, number, given) -> null, "it has returned null; return Stage.END");

@@ -342,6 +342,10 @@ class StagesTest extends StageFixture {
                     return number == 2 ? Stage.END : next.repeat(work::plan, 2, "bad");
                 });
 
+        pass(ofMinutes(6));
+        assertThat(report("s").remedy().orElseThrow())
+                .contains("retry it")
+                .doesNotContain("verdict");
         assertRefused(
                 ErrorCode.CONFLICT,
                 "it plans the next stage",
@@ -380,6 +384,10 @@ class StagesTest extends StageFixture {
         mpreg().rpc().cancel("o");
         pass(ofSeconds(2));
         assertThat(report("o").awaitsVerdict()).containsExactly("plan");
+        assertRefused(
+                ErrorCode.CONFLICT,
+                "it has stopped",
+                () -> mpreg().workflows().signal("o", PAID, "late"));
 
         mpreg().rpc().decide("o", Decision.done("plan", null));
         pass(ofSeconds(2));

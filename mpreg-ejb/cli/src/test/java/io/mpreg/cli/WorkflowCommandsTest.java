@@ -318,6 +318,27 @@ class WorkflowCommandsTest extends ScriptedNode {
     }
 
     @Test
+    void aFinalRoundShowsNoUndo() {
+        String undoable =
+                child("s2-charge", "SUCCEEDED", "PENDING").replace("mpreg.workflow.", "bank.");
+        for (boolean isFinal : List.of(false, true)) {
+            replies.add(
+                    "{"
+                            + INFO
+                            + ",'steps':["
+                            + undoable
+                            + "],'stages':{'present':"
+                            + stage(2, 1, 1, "'steps':['s2-charge']")
+                            + ",'roundIsFinal':"
+                            + isFinal
+                            + "}}");
+
+            assertThat(run("workflow", "info", "order-17").out().contains("bank.undo-child"))
+                    .isEqualTo(!isFinal);
+        }
+    }
+
+    @Test
     void aChildWithoutAPlanningStepShowsItsParentAndNoStage() {
         replies.add(
                 "{"

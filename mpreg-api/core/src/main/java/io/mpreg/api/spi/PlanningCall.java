@@ -6,10 +6,12 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.workflow.Stage;
 import io.mpreg.wire.rpc.StagePlan;
 import io.mpreg.wire.rpc.StepTry;
+import io.mpreg.wire.text.LogText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,7 @@ public final class PlanningCall {
 
     private final StepTry.Planning terms;
     private final List<Draft> drafts = new ArrayList<>(1);
+    private final List<Map.Entry<String, BooleanSupplier>> defined = new ArrayList<>(0);
 
     private PlanningCall(StepTry.Planning terms) {
         this.terms = terms;
@@ -67,6 +70,17 @@ public final class PlanningCall {
         return call;
     }
 
+    /**
+     * Lets the planning step on this thread, if there is one, fail unless a workflow that it
+     * defines is used.
+     */
+    public static void watch(String workflow, BooleanSupplier isUsed) {
+        PlanningCall call = RUNNING.get();
+        if (call != null) {
+            call.defined.add(Map.entry(workflow, isUsed));
+        }
+    }
+
     public StepTry.Planning terms() {
         return terms;
     }
@@ -86,16 +100,26 @@ public final class PlanningCall {
             throw refusal(
                     "it has defined steps that it does not return; return next.last(), next.then(...) or next.repeat(...), or call next.discard()");
         }
-        return stage.equals(Stage.END)
-                ? StagePlan.END
-                : drafts.stream()
-                        .filter(draft -> draft.yields(stage))
-                        .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        refusal(
-                                                "its stage does not come from workflows().next() in this call"))
-                        .checkedPlan();
+        Payload plan =
+                stage.equals(Stage.END)
+                        ? StagePlan.END
+                        : drafts.stream()
+                                .filter(draft -> draft.yields(stage))
+                                .findFirst()
+                                .orElseThrow(
+                                        () ->
+                                                refusal(
+                                                        "its stage does not come from workflows().next() in this call"))
+                                .checkedPlan();
+        for (Map.Entry<String, BooleanSupplier> flow : defined) {
+            if (!flow.getValue().getAsBoolean()) {
+                throw refusal(
+                        "it has defined workflow '"
+                                + LogText.of(flow.getKey())
+                                + "' and dropped it; pass it to next.child(...), or call its start() or discard()");
+            }
+        }
+        return plan;
     }
 
     private static MpregException refusal(String reason) {

@@ -72,6 +72,7 @@ public final class Flow extends PlanningSteps {
     private @Nullable Stage stage;
 
     private boolean discarded;
+    private boolean requested;
     private boolean started;
     private boolean isChild;
 
@@ -83,6 +84,7 @@ public final class Flow extends PlanningSteps {
         this.kind = kind;
         this.id = id;
         this.planned = null;
+        PlanningCall.watch(id, () -> requested || discarded);
         if (rpc instanceof FlowHost host) {
             codec = host.codec();
             used =
@@ -431,6 +433,7 @@ public final class Flow extends PlanningSteps {
     public RpcRequest request() {
         requireWhole("start");
         used.run();
+        requested = true;
         RpcRequest request = request(Step::command);
         if (codec != null) {
             FlowChecks.checkPaths(request.commands(), codec);

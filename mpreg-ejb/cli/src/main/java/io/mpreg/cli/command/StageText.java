@@ -103,10 +103,12 @@ final class StageText {
         return Optional.of(name.matches() ? name.group(1) : "1");
     }
 
-    /** Returns whether a compensation is that of a child and not due, which says nothing. */
-    static boolean isIdle(Row compensation) {
-        return compensation.text("function").equals(WorkflowFunctions.UNDO_CHILD)
-                && compensation.text("state").equals("PENDING");
+    /** Returns whether a compensation is not due, and is that of a child or will never be. */
+    boolean isIdle(Row compensation) {
+        return compensation.text("state").equals("PENDING")
+                && (compensation.text("function").equals(WorkflowFunctions.UNDO_CHILD)
+                        || stages.text("roundIsFinal").equals("true")
+                        || (!stages.fields().isEmpty() && !workflow.text("endedAt").isEmpty()));
     }
 
     /**

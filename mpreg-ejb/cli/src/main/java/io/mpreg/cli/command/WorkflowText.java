@@ -82,7 +82,7 @@ final class WorkflowText {
                             .with(STAGE, stages.stageOf(step).orElse("")));
             addError(errors, name, step.row("call"));
             Row compensation = step.row("compensation");
-            if (!compensation.fields().isEmpty() && !StageText.isIdle(compensation)) {
+            if (!compensation.fields().isEmpty() && !stages.isIdle(compensation)) {
                 rows.add(compensation.with("step", UNDO));
                 addError(errors, "undo " + name, compensation);
             }

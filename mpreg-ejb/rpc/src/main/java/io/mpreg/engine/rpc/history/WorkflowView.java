@@ -153,6 +153,13 @@ public final class WorkflowView {
         if (hold == Fact.Hold.LOOP) {
             return new Trouble(name(call) + " is held with " + text(pause.error()), hold.advice());
         }
+        if (history.plan(call).plans() && history.stop() == null) {
+            return new Trouble(
+                    name(call)
+                            + (hold.needsOperator() ? " has failed with " : " keeps failing with ")
+                            + text(pause.error()),
+                    "mend the cause or edit its arguments, and retry it; or cancel the workflow");
+        }
         if (history.plan(call).isBuiltIn()) {
             return new Trouble(
                     name(call) + " keeps failing with " + text(pause.error()),

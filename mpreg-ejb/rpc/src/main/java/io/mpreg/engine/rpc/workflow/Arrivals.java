@@ -145,7 +145,7 @@ final class Arrivals {
             return CompletableFuture.completedFuture(true);
         }
         boolean mayComeLater = !stopped && history.expectsStage();
-        if (named.isEmpty() && !mayComeLater) {
+        if (named.isEmpty() && !history.expectsStage() && !(stopped && history.round.isStaged())) {
             throw signal.conflict(
                     "its signals are "
                             + all.stream().map(wait -> wait.spec().pattern()).distinct().toList());

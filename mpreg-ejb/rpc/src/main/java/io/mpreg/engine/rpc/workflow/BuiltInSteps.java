@@ -1,5 +1,8 @@
 package io.mpreg.engine.rpc.workflow;
 
+import static io.mpreg.engine.rpc.workflow.BuiltInEnds.done;
+import static io.mpreg.engine.rpc.workflow.BuiltInEnds.waiting;
+
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
@@ -248,14 +251,5 @@ record BuiltInSteps(
 
     private void expect(String id) {
         store.services.expectations().add(id, resident, hurry);
-    }
-
-    static CompletableFuture<CommandEnd> done(Payload value) {
-        return CompletableFuture.completedFuture(new CommandEnd.Succeeded(value));
-    }
-
-    static CompletableFuture<CommandEnd> waiting() {
-        return CompletableFuture.completedFuture(
-                new CommandEnd.Failed(ErrorCode.LIMIT_REACHED, "it waits for another workflow"));
     }
 }

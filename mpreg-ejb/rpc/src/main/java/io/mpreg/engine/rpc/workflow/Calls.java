@@ -282,6 +282,8 @@ final class Calls {
         if (from == StepState.INQUIRED) {
             return StepTry.inquiry(call.stored().run()).inRound(history.roundOf(plan));
         }
+        Optional<PlanLimits> limits =
+                plan.plans() ? Optional.of(PlanLimits.of(call, plan, store)) : Optional.empty();
         return new StepTry(
                 call.stored().run(),
                 from == StepState.UNDOING ? StepTry.Purpose.UNDO : StepTry.Purpose.CALL,
@@ -289,9 +291,8 @@ final class Calls {
                         ? List.of()
                         : RetryRules.repeatedRefusals(
                                 plan.command(), history.tries(plan.index()).failures()),
-                plan.plans()
-                        ? Stages.maxBytes(call, plan, store)
-                        : store.records.maxBytes() - Verdicts.FACT_BYTES,
+                limits.map(PlanLimits::maxBytes)
+                        .orElse(store.records.maxBytes() - Verdicts.FACT_BYTES),
                 false,
                 from == StepState.UNDOING
                         ? List.of()
@@ -299,7 +300,7 @@ final class Calls {
                 history.onPurpose,
                 history.onPurpose && from == StepState.SETTLING,
                 history.roundOf(plan),
-                plan.plans() ? Optional.of(Stages.terms(call, plan, store)) : Optional.empty());
+                limits.map(PlanLimits::terms));
     }
 
     /**

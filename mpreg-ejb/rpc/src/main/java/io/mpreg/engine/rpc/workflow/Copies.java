@@ -227,7 +227,7 @@ public final class Copies {
                                 throw busy();
                             }
                             resident.halt = CompletableFuture.completedFuture(true);
-                            return drop(resident, "its steps were " + workflow.course());
+                            return drop(resident, "its steps were " + workflow.reports.course());
                         });
     }
 

@@ -1,7 +1,7 @@
 package io.mpreg.engine.rpc.workflow;
 
-import static io.mpreg.engine.rpc.workflow.BuiltInSteps.done;
-import static io.mpreg.engine.rpc.workflow.BuiltInSteps.waiting;
+import static io.mpreg.engine.rpc.workflow.BuiltInEnds.done;
+import static io.mpreg.engine.rpc.workflow.BuiltInEnds.waiting;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;

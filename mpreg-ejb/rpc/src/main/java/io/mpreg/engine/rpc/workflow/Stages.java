@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  * questions wait for that one. Not thread-safe.
  */
 final class Stages {
-
-    /** The room in a record for the trail and the signals beside a plan. */
-    private static final int PAST_BYTES = 32 << 10;
 
     /** The shortest time that counts as the wait of a loop. */
     private static final long WAIT_MS = 1_000;
@@ -50,8 +47,7 @@ final class Stages {
 
     private @Nullable Checked checked;
 
-    /** Yields the workflow of the new stage; null until the change begins. */
-    private @Nullable CompletableFuture<Workflow> successor;
+    private boolean changing;
 
     private @Nullable LoadedCall stored;
 
@@ -70,25 +66,6 @@ final class Stages {
         this.waits = waits;
         this.writer = writer;
         this.turns = turns;
-    }
-
-    /** Returns the terms of a planning step's plan. */
-    static StepTry.Planning terms(LoadedCall call, CommandPlan step, WorkflowStore store) {
-        int used = StagePlan.repeats(step.command()) ? 0 : call.round().commands().size();
-        return new StepTry.Planning(
-                call.round().present().number() + 1,
-                Math.max(0, store.services.host().settings().maxCommands() - used),
-                call.stored().lineage());
-    }
-
-    /**
-     * Returns the size of the largest plan. Those of a round are on the heap together, as one
-     * request is.
-     */
-    static long maxBytes(LoadedCall call, CommandPlan step, WorkflowStore store) {
-        long record = store.records.maxBytes() - Verdicts.FACT_BYTES;
-        long used = StagePlan.repeats(step.command()) ? 0 : call.round().planBytes();
-        return Math.max(StagePlan.END.size(), record - Math.min(PAST_BYTES, record / 2) - used);
     }
 
     /** Turns a try of a planning step into a fault, if its value is no plan that can run. */
@@ -115,16 +92,17 @@ final class Stages {
             return checked;
         }
         CommandPlan step = call.graph().planningStep().orElseThrow();
-        if (plan.size() > maxBytes(call, step, store)) {
+        PlanLimits limits = PlanLimits.of(call, step, store);
+        if (plan.size() > limits.maxBytes()) {
             throw MpregException.of(
                     ErrorCode.PAYLOAD_TOO_LARGE,
                     "it has "
                             + plan.size()
                             + " bytes, and "
-                            + maxBytes(call, step, store)
+                            + limits.maxBytes()
                             + " are left in its round; see mpreg.journal.segment-size");
         }
-        StepTry.Planning terms = terms(call, step, store);
+        StepTry.Planning terms = limits.terms();
         List<Command> steps = StageRules.read(plan, terms);
         // The graph depends on no more of the fact than whether it begins a round.
         Round round =
@@ -182,7 +160,7 @@ final class Stages {
 
     /** Returns whether a planning step has left a stage that has yet to begin. */
     boolean isDue() {
-        if (successor != null || !history.hasPlannedMore()) {
+        if (changing || !history.hasPlannedMore()) {
             return false;
         }
         Fact.Stop stop = history.stop();
@@ -208,8 +186,9 @@ final class Stages {
      *
      * @param mayStart whether its first steps can start with its record
      * @param progress that of the workflow so far
+     * @param onRefusal gets the first refusal of the write
      */
-    void change(boolean mayStart, long progress) {
+    void change(boolean mayStart, long progress, Consumer<MpregException> onRefusal) {
         Checked plan = check(history.planned());
         CommandPlan step = call.graph().planningStep().orElseThrow();
         Fact.Stage stage =
@@ -228,15 +207,14 @@ final class Stages {
                         round,
                         plan.next.graph(),
                         plan.next.caller());
-        CompletableFuture<Workflow> awaited = new CompletableFuture<>();
-        successor = awaited;
+        changing = true;
         writer.writeStage(
                 stage,
                 plan.plan,
                 mayStart && history.stop() == null
                         ? Starts.first(next, store.services, turns)
                         : List.of(),
-                awaited::completeExceptionally,
+                onRefusal,
                 () -> stored = next);
     }
 
@@ -258,14 +236,6 @@ final class Stages {
                         store.unrecorded(resident, history, waits).earliestEnd(step),
                         progress,
                         signals);
-    }
-
-    /**
-     * Returns the workflow of the new stage, while the change is under way. It fails at the first
-     * refusal of the write.
-     */
-    Optional<CompletableFuture<Workflow>> successor() {
-        return Optional.ofNullable(successor);
     }
 
     /** Returns the new stage, once it is stored. */

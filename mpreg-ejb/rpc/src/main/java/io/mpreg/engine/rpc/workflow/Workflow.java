@@ -4,10 +4,6 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.spi.WorkflowFunctions;
-import io.mpreg.api.workflow.WorkflowInfo;
-import io.mpreg.api.workflow.WorkflowReport;
-import io.mpreg.api.workflow.WorkflowStages;
-import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
@@ -17,9 +13,7 @@ import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
-import io.mpreg.engine.rpc.history.Previews;
 import io.mpreg.engine.rpc.history.ResultComposer;
-import io.mpreg.engine.rpc.history.StepArguments;
 import io.mpreg.engine.rpc.history.StepState;
 import io.mpreg.engine.rpc.history.Verdicts;
 import io.mpreg.engine.rpc.history.Waits;
@@ -91,8 +85,16 @@ final class Workflow implements WorkflowView.Present {
 
     private final Stopping stopping;
     private final Stages stages;
+    final Reports reports;
 
     private @Nullable CompletableFuture<Boolean> idle;
+
+    /**
+     * Yields the workflow of the next stage, or fails if its write is refused; null until the
+     * change begins.
+     */
+    private @Nullable CompletableFuture<Workflow> successor;
+
     private boolean finishing;
     private long wakeAt;
 
@@ -147,6 +149,7 @@ final class Workflow implements WorkflowView.Present {
                         () -> all.rouse.accept(resident),
                         call.stored().oneEventEach());
         this.view = new WorkflowView(history, waits, this);
+        this.reports = new Reports(store, resident, call, history, waits, view, writer, arrivals);
         this.starts =
                 new Starts(
                         store.services,
@@ -172,7 +175,7 @@ final class Workflow implements WorkflowView.Present {
     /** Does all that is due, and returns the time at which more will be. */
     long advance() {
         wakeAt = Waits.NEVER;
-        if (stages.successor().isPresent()) {
+        if (successor != null) {
             markTrouble(store.now(resident));
             return wakeAt;
         }
@@ -237,7 +240,9 @@ final class Workflow implements WorkflowView.Present {
     }
 
     private void markTrouble(long now) {
-        store.services.counts().mark(resident, trouble(now).map(WorkflowView.Trouble::text));
+        store.services
+                .counts()
+                .mark(resident, reports.trouble(now).map(WorkflowView.Trouble::text));
     }
 
     /* Only the first stage has events, and a later round uses their indexes again. */
@@ -247,7 +252,9 @@ final class Workflow implements WorkflowView.Present {
 
     private void changeStageIfIdle() {
         if (isIdle()) {
-            stages.change(idle == null, progressOfSteps());
+            CompletableFuture<Workflow> next = new CompletableFuture<>();
+            stages.change(idle == null, progressOfSteps(), next::completeExceptionally);
+            successor = next;
         }
     }
 
@@ -258,7 +265,7 @@ final class Workflow implements WorkflowView.Present {
 
     /** Ends this stage, and passes those who wait to the workflow of the next. */
     void handOver(Supplier<Workflow> loader) {
-        CompletableFuture<Workflow> successor = stages.successor().orElseThrow();
+        CompletableFuture<Workflow> awaited = Objects.requireNonNull(successor);
         Workflow next;
         try {
             calls.report();
@@ -268,7 +275,7 @@ final class Workflow implements WorkflowView.Present {
             store.services.expectations().forget(resident);
             next = loader.get();
         } catch (RuntimeException e) {
-            successor.completeExceptionally(e);
+            awaited.completeExceptionally(e);
             Optional.ofNullable(idle).ifPresent(move -> move.complete(false));
             throw e;
         }
@@ -276,45 +283,21 @@ final class Workflow implements WorkflowView.Present {
         if (next.arrivals.awaitsSignals()) {
             store.services.announce(resident.id);
         }
-        successor.complete(next);
+        awaited.complete(next);
     }
 
     /** Puts a question to this workflow, or to that of the next stage if the change has begun. */
     <T> CompletableFuture<T> inItsStage(Function<Workflow, CompletableFuture<T>> question) {
-        return stages.successor()
-                .map(next -> next.thenCompose(question))
-                .orElseGet(() -> question.apply(this));
+        return successor == null ? question.apply(this) : successor.thenCompose(question);
     }
 
     long planBytes() {
         return call.round().planBytes();
     }
 
-    WorkflowStages stages() {
-        return view.stages();
-    }
-
     /* It is static, so that a hold does not keep the history on the heap. */
     private static Runnable wakeUp(Shared all, WorkflowHandle resident) {
         return () -> all.lineUp.accept(resident);
-    }
-
-    private Optional<WorkflowView.Trouble> trouble(long now) {
-        return writer.trouble()
-                .map(
-                        reason ->
-                                new WorkflowView.Trouble(
-                                        reason, "it goes on when the node can write again"))
-                .or(() -> store.guard.trouble(resident).filter(any -> resident.stuck))
-                .or(() -> view.trouble(now))
-                .or(
-                        () ->
-                                arrivals.trouble(now)
-                                        .map(
-                                                reason ->
-                                                        new WorkflowView.Trouble(
-                                                                reason,
-                                                                "you can also cancel the workflow, or send the signal if it waits for one")));
     }
 
     private void dueAt(long time) {
@@ -575,23 +558,10 @@ final class Workflow implements WorkflowView.Present {
                         history.ended().size());
     }
 
-    /** Returns the state of each step and compensation, for the log. */
-    List<String> course() {
-        return view.steps(store.now(resident)).stream()
-                .map(
-                        step ->
-                                step.name()
-                                        + " "
-                                        + step.call().state()
-                                        + step.compensation()
-                                                .map(undo -> " (undo " + undo.state() + ")")
-                                                .orElse(""))
-                .toList();
-    }
-
     void suspend() {
         resident.countIn(store.services.fit().remaining(), history);
-        stages.successor().ifPresent(next -> next.completeExceptionally(OpenRequests.stopping()));
+        Optional.ofNullable(successor)
+                .ifPresent(next -> next.completeExceptionally(OpenRequests.stopping()));
         calls.suspend();
     }
 
@@ -608,7 +578,7 @@ final class Workflow implements WorkflowView.Present {
      */
     void offer(Fact.OtherEnd end) {
         if (!finishing
-                && stages.successor().isEmpty()
+                && successor == null
                 && idle == null
                 && resident.halt == null
                 && otherEnds.isNew(end)) {
@@ -650,44 +620,5 @@ final class Workflow implements WorkflowView.Present {
                         store.records.maxBytes() - Verdicts.FACT_BYTES),
                 this::isBusy,
                 store.now(resident));
-    }
-
-    /** Describes the request. */
-    WorkflowReport report(WorkflowInfo info) {
-        WorkflowStatus status =
-                new WorkflowStatus(
-                        info,
-                        call.stored().correlationId(),
-                        writer.trouble()
-                                .or(
-                                        () ->
-                                                store.guard
-                                                        .trouble(resident)
-                                                        .map(WorkflowView.Trouble::text))
-                                .or(() -> arrivals.trouble(store.now(resident)))
-                                .orElseGet(view::reason),
-                        Previews.withResults(view.steps(store.now(resident)), this::valueOf));
-        Optional<WorkflowView.Trouble> trouble =
-                resident.halt != null && info.stuck()
-                        ? Optional.of(
-                                new WorkflowView.Trouble(
-                                        "its move to another node was interrupted",
-                                        "start that node, or forget it and retry the workflow"))
-                        : trouble(store.now(resident));
-        return new WorkflowReport(
-                status,
-                view.cause(),
-                view.cause().isPresent() ? history.staysDone() : List.of(),
-                view.awaitsVerdict(),
-                trouble.map(WorkflowView.Trouble::reason),
-                trouble.map(WorkflowView.Trouble::remedy),
-                new StepArguments(history, waits, store.services.ends().gate()).nextTries());
-    }
-
-    private Optional<Payload> valueOf(String step) {
-        int index = Objects.requireNonNull(graph.indexes().get(step));
-        return Optional.ofNullable(history.outcome(index))
-                .filter(any -> history.hasValue(index))
-                .map(any -> history.read(history.value(index)));
     }
 }

@@ -136,7 +136,8 @@ public final class WorkflowQueries {
                 CompletableFuture.completedFuture(Optional.empty());
         if (resident != null) {
             resident.origin.authorizeReading(id, reader);
-            ofOpen = activations.read(resident, workflow -> workflow.report(info(resident)));
+            ofOpen =
+                    activations.read(resident, workflow -> workflow.reports.report(info(resident)));
         }
         boolean payloads =
                 Optional.ofNullable(resident)
@@ -159,7 +160,7 @@ public final class WorkflowQueries {
                 CompletableFuture.completedFuture(Optional.empty());
         if (resident != null) {
             resident.origin.authorizeReading(id, reader);
-            ofOpen = activations.read(resident, Workflow::stages);
+            ofOpen = activations.read(resident, workflow -> workflow.reports.stages());
         }
         return ofOpen.thenApply(
                 known ->
