@@ -364,7 +364,7 @@ public final class Flow extends PlanningSteps {
         String[] resources =
                 Stream.concat(call.resources().stream(), Stream.of(resource))
                         .toArray(String[]::new);
-        stage = new Stage(append(call.resources(resources)));
+        stage = new Stage(append(call.resources(resources))::changed);
         return stage;
     }
 

@@ -1,7 +1,10 @@
 package io.mpreg.api.workflow;
 
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.rpc.Command;
 import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,28 +28,28 @@ public final class Stage {
     /** No further steps: the workflow has succeeded. */
     public static final Stage END = new Stage(null);
 
-    private final @Nullable Step<?> planningStep;
+    /** Changes its planning step; null if it has none. */
+    private final @Nullable Consumer<UnaryOperator<Command>> planningStep;
 
-    Stage(@Nullable Step<?> planningStep) {
+    Stage(@Nullable Consumer<UnaryOperator<Command>> planningStep) {
         this.planningStep = planningStep;
     }
 
     /** Limits the time of each try of the planning step that ends this stage. */
     public Stage timeout(Duration time) {
-        planningStep("timeout").timeout(time);
-        return this;
+        return changed("timeout", step -> step.timeout(time));
     }
 
     /** Sets the rule by which the planning step that ends this stage is tried again. */
     public Stage retry(Retry rule) {
-        planningStep("retry").retry(rule);
-        return this;
+        return changed("retry", step -> step.retry(rule));
     }
 
-    private Step<?> planningStep(String option) {
+    private Stage changed(String option, UnaryOperator<Command> change) {
         if (planningStep == null) {
             throw MpregRequestException.field(option, "this stage has no planning step");
         }
-        return planningStep;
+        planningStep.accept(change);
+        return this;
     }
 }

@@ -120,7 +120,7 @@ public final class Step<T> extends Input<T> {
         }
     }
 
-    private Step<T> changed(UnaryOperator<Command> change) {
+    Step<T> changed(UnaryOperator<Command> change) {
         command = change.apply(command);
         formerCommand = change.apply(formerCommand);
         return this;
