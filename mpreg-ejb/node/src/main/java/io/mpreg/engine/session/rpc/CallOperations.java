@@ -59,9 +59,10 @@ public final class CallOperations {
                                         : rpc.cancelAsync(one.requestId()));
         rows.addAsync(WorkflowForms.STATUS, CALL, WORKER, SessionRpc::reportAsync);
         rows.addAsync(WorkflowForms.STAGES, CALL, WORKER, SessionRpc::stagesAsync);
+        // Only a provider keeps rows, and so asks.
         rows.addAsync(
                 WorkflowForms.POSITIONS,
-                CALL,
+                REGISTER,
                 WORKER,
                 (rpc, ids) -> rpc.positionsAsync(ids.requestIds()));
         // Only a provider plans, and the answer tells about the deployed methods.
