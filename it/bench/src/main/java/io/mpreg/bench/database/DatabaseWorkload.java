@@ -3,7 +3,6 @@ package io.mpreg.bench.database;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.beans.BeanProbe;
-import io.mpreg.bench.beans.app.Part;
 import io.mpreg.bench.peer.PeerFacts;
 import io.mpreg.bench.peer.PeerLibrary;
 import io.mpreg.bench.report.Lines;
@@ -45,11 +44,10 @@ public final class DatabaseWorkload implements Workload {
 
     private List<ShopWay> ways(Options options, Lines lines)
             throws IOException, InterruptedException {
-        List<String> parts = options.choices("parts", "orders", "sagas");
+        List<String> parts = options.choices("parts", "orders", "sagas", "stages");
         List<ShopWay> ways = new ArrayList<>();
         for (ShopWay way : ShopWay.values()) {
-            if (!parts.contains(way.part == Part.QUEUE ? "orders" : "sagas")
-                    || (way.isPeer() && !options.measures(way.subject))) {
+            if (!parts.contains(way.group()) || (way.isPeer() && !options.measures(way.subject))) {
                 continue;
             }
             if (way.library().isEmpty()

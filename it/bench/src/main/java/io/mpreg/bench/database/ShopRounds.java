@@ -31,6 +31,9 @@ final class ShopRounds {
 
     private static final double BATCH_TARGET = 1.5;
 
+    /** The most that a stage should cost, in steps. */
+    private static final double STAGE_TARGET = 1.25;
+
     private final Map<ShopWay, BeanProbe> probes;
     private final Map<ShopWay, PeerFacts> peers;
     private final ShopTables tables;
@@ -80,6 +83,22 @@ final class ShopRounds {
         print("latency_p50_us", medians, ShopWay.SINGLE, 1);
         print("latency_p99_us", tails, ShopWay.SINGLE, 1);
         print("sagas_per_s", rates, ShopWay.SAGAS, 1);
+        print("chains_per_s", rates, ShopWay.STEPS, 1);
+        printCost("then_cost", ShopWay.STAGES);
+        printCost("repeat_cost", ShopWay.ROUNDS);
+    }
+
+    private void printCost(String metric, ShopWay staged) {
+        Series own = rates.get(staged);
+        if (own != null) {
+            lines.ratio(
+                    metric,
+                    "steps",
+                    requireNonNull(rates.get(ShopWay.STEPS)),
+                    own,
+                    STAGE_TARGET,
+                    settings);
+        }
     }
 
     /*
@@ -91,7 +110,7 @@ final class ShopRounds {
             StringBuilder said = new StringBuilder("warming up");
             for (ShopWay way : probes.keySet()) {
                 int share =
-                        way == ShopWay.SINGLE || way == ShopWay.SAGAS
+                        way == ShopWay.SINGLE || way == ShopWay.SAGAS || way == ShopWay.STAGES
                                 ? 1
                                 : way == ShopWay.FLOOR ? 30 : 6;
                 long half = warmUpMs / WARM_UP_ROUNDS / share / 2;
@@ -133,7 +152,7 @@ final class ShopRounds {
         lines.result(metric, own, settings);
         peers.forEach(
                 (peer, facts) -> {
-                    if (peer.part == way.part) {
+                    if (peer.group().equals(way.group())) {
                         Series other = requireNonNull(all.get(peer));
                         lines.peer(peer.subject, metric, other, facts.with(settings));
                         lines.ratio(

@@ -1,5 +1,6 @@
 package io.mpreg.bench.database;
 
+import io.mpreg.bench.database.app.Chain;
 import io.mpreg.bench.server.Database;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -29,7 +30,8 @@ final class ShopTables implements AutoCloseable {
     ShopTables(Database database) throws SQLException {
         connection = database.connect();
         execute(SCHEDULER);
-        for (String table : "orders invoices reservations payments shipments".split(" ", -1)) {
+        for (String table :
+                "orders invoices reservations payments shipments entries".split(" ", -1)) {
             execute("CREATE TABLE " + table + COLUMNS);
         }
     }
@@ -39,24 +41,30 @@ final class ShopTables implements AutoCloseable {
         execute("VACUUM scheduled_tasks, MPREG_OUTBOX, MPREG_INBOX");
     }
 
-    /** Fails unless each order has one invoice, and each saga all of its rows. */
+    /** Fails unless each order has one invoice, and each workflow all of its rows. */
     void audit() throws SQLException {
         same("orders", "invoices");
         same("reservations", "payments");
         same("reservations", "shipments");
+        requireNone(
+                "SELECT number FROM entries GROUP BY number HAVING count(*) % "
+                        + Chain.ROWS
+                        + " > 0",
+                "a chain lacks or repeats a row");
     }
 
     private void same(String one, String other) throws SQLException {
         String difference = "(SELECT number FROM %s EXCEPT ALL SELECT number FROM %s)";
+        requireNone(
+                difference.formatted(one, other) + " UNION ALL " + difference.formatted(other, one),
+                one + " and " + other + " differ");
+    }
+
+    private void requireNone(String numbers, String fault) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet rows =
-                        statement.executeQuery(
-                                difference.formatted(one, other)
-                                        + " UNION ALL "
-                                        + difference.formatted(other, one))) {
+                ResultSet rows = statement.executeQuery(numbers)) {
             if (rows.next()) {
-                throw new IllegalStateException(
-                        one + " and " + other + " differ in number " + rows.getLong(1));
+                throw new IllegalStateException(fault + " in number " + rows.getLong(1));
             }
         }
     }

@@ -10,7 +10,10 @@ enum ShopWay {
     /** The two transactions with a hand-over in memory, which a crash would lose. */
     FLOOR("floor", "BareOrders", Part.QUEUE),
     SAGAS("mpreg", "Sagas", Part.CALL),
-    DBOS("dbos", "dbos.DbosSagas", Part.CALL);
+    DBOS("dbos", "dbos.DbosSagas", Part.CALL),
+    STEPS("mpreg", "Chain$OfSteps", Part.CALL),
+    STAGES("mpreg", "Chain$OfStages", Part.CALL),
+    ROUNDS("mpreg", "Chain$OfRounds", Part.CALL);
 
     static final String APPLICATION = ShopWay.class.getPackageName() + ".app";
 
@@ -24,6 +27,15 @@ enum ShopWay {
         this.subject = subject;
         this.transport = ShopWay.class.getPackageName() + ".app." + transport;
         this.part = part;
+    }
+
+    /** Returns its name in the setting {@code parts}. */
+    String group() {
+        return switch (this) {
+            case SINGLE, BATCHED, SCHEDULER, FLOOR -> "orders";
+            case SAGAS, DBOS -> "sagas";
+            case STEPS, STAGES, ROUNDS -> "stages";
+        };
     }
 
     boolean isPeer() {

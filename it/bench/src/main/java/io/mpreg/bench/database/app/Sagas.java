@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Sagas on MPREG. A caller waits until the end of its saga is announced. */
 @ApplicationScoped
@@ -34,16 +35,26 @@ public class Sagas implements Transport {
 
     @Override
     public long send(Part part, ShopOrder order) throws Exception {
+        run(
+                "shipping",
+                flow -> {
+                    Step<ShopOrder> reserved = flow.call(steps::reserve, order).undo(steps::cancel);
+                    Step<ShopOrder> charged =
+                            flow.call(steps::charge, reserved).undo(steps::cancel);
+                    flow.run(steps::ship, charged);
+                });
+        return order.number();
+    }
+
+    /** Starts a workflow, and waits for its end. */
+    public void run(String kind, Consumer<Flow> definition) throws Exception {
         String id = UUID.randomUUID().toString();
         CompletableFuture<Boolean> end = new CompletableFuture<>();
         ends.put(id, end);
-        Flow flow = mpreg.workflows().define("shipping", id);
-        Step<ShopOrder> reserved = flow.call(steps::reserve, order).undo(steps::cancel);
-        Step<ShopOrder> charged = flow.call(steps::charge, reserved).undo(steps::cancel);
-        flow.run(steps::ship, charged);
+        Flow flow = mpreg.workflows().define(kind, id);
+        definition.accept(flow);
         flow.onEnd(EndTarget.queue(ENDS)).start();
         end.get(1, TimeUnit.MINUTES);
-        return order.number();
     }
 
     public void ended(String id) {

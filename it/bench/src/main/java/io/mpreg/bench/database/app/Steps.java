@@ -1,6 +1,7 @@
 package io.mpreg.bench.database.app;
 
 import io.mpreg.api.rpc.MpregService;
+import io.mpreg.api.workflow.Stage;
 import io.mpreg.bench.beans.app.ShopOrder;
 
 /** The steps of a saga, each of which writes a row. */
@@ -13,4 +14,10 @@ public interface Steps {
     void ship(ShopOrder order);
 
     void cancel(ShopOrder order);
+
+    void enter(ShopOrder order, int left);
+
+    Stage enterThen(ShopOrder order, int left);
+
+    Stage enterAndRepeat(ShopOrder order, int left);
 }
