@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.workflow.Decision;
 import io.mpreg.api.workflow.Flow;
 import io.mpreg.api.workflow.Retry;
 import io.mpreg.api.workflow.Stage;
@@ -273,6 +274,53 @@ class ChildrenTest extends StageFixture {
 
         assertThat(states("p", "slow")).containsOnly(WorkflowState.FAILED);
         assertThat(result("p").stepsUnknown()).containsExactly("s2-line");
+    }
+
+    @Test
+    void aChildWhoseStepIsSkippedStaysDoneAndItsParentDoesNotCountAsUndone() {
+        start(1);
+        order("no money", "slow");
+
+        mpreg().rpc().skip("p", "s2-line");
+        pass(ofDays(2).plusMinutes(1));
+
+        assertThat(calls).containsExactly("own", "slow", "-own");
+        assertThat(states("p", "slow"))
+                .containsExactly(WorkflowState.FAILED, WorkflowState.SUCCEEDED);
+        assertThat(result("p").stepsUnknown()).containsExactly("s2-line");
+    }
+
+    @Test
+    void theStepOfAChildTakesNoVerdictAndNoEdit() {
+        start(1);
+        order("bill", "slow");
+
+        for (Decision decision :
+                List.of(
+                        Decision.done("s2-line", null),
+                        Decision.notDone("s2-line"),
+                        Decision.argument("s2-line", 0, "other"))) {
+            assertRefused(
+                    ErrorCode.CONFLICT, "'s2-line'", () -> mpreg().rpc().decide("p", decision));
+        }
+
+        assertThat(states("p", "slow")).containsOnly(WorkflowState.WAITING);
+    }
+
+    @Test
+    void aParentIsStuckIfAnOperatorHasEndedTheChildThatItMustUndo() {
+        start(1);
+        order("bill", "a");
+        mpreg().rpc().skip("a", "await-parent");
+        pass(ofSeconds(3));
+
+        mpreg().rpc().cancel("p");
+        pass(ofMinutes(2));
+
+        assertThat(states("p", "a"))
+                .containsExactly(WorkflowState.COMPENSATING, WorkflowState.SUCCEEDED);
+        assertThat(report("p").trouble().orElseThrow())
+                .contains("undo its remaining steps by hand");
     }
 
     @Test
