@@ -358,6 +358,31 @@ class StageChangeTest {
     }
 
     @Test
+    void theRecordsOfAnEarlierRoundSayNothingAboutThePresentOne() {
+        fixture = RpcFixture.durable(1);
+        plans =
+                stage ->
+                        plan(
+                                undoable(stage, "charge"),
+                                step(stage, "check", "do").delay(MONTH),
+                                planning(stage, StagePlan.REPEAT));
+        start();
+        Runnable importFirstMonth = fixture.store.laterImport();
+        fixture.advance(MONTH);
+        int records = fixture.store.messages();
+
+        importFirstMonth.run();
+        assertThat(fixture.store.messages()).isGreaterThan(records);
+        crash();
+
+        assertThat(state("r")).isEqualTo(WorkflowState.WAITING);
+        assertThat(fixture.store.messages()).isEqualTo(records);
+        assertThat(now(rpc().cancelAsync("r"))).isTrue();
+        assertThat(ran)
+                .containsExactly("r:s2-charge", "r:s2-check", "r:s3-charge", "r:s3-charge.undo");
+    }
+
+    @Test
     void aRoundOfTheLargestSizeIsUndoneWhole() {
         fixture = RpcFixture.durable(1);
         plans =

@@ -42,6 +42,20 @@ public final class SurvivingStore implements QueueStore {
         return messages.size();
     }
 
+    /**
+     * Returns the action that appends today's messages again if they are gone, as an import does.
+     */
+    Runnable laterImport() {
+        Map<Long, StoredMessage> today = new TreeMap<>(messages);
+        return () ->
+                today.forEach(
+                        (ref, message) -> {
+                            if (!messages.containsKey(ref)) {
+                                messages.put(++refs, message);
+                            }
+                        });
+    }
+
     long bytes() {
         return messages.values().stream().mapToLong(message -> message.content().size()).sum();
     }

@@ -283,7 +283,7 @@ class StagesInAClusterTest extends ClusterFixture {
 
     @Test
     @Tag("slow")
-    void theImportedFactsOfAnEarlierRoundEndNoStepOfThePresentOne() {
+    void anImportAfterARecoveryLeavesTheStagesAsTheyAre() {
         loseThreeStages(StagePlan.REPEAT);
         provide(lab.application("a").rpc());
         lab.pass(90_000);
