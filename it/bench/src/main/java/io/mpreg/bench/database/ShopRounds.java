@@ -110,9 +110,12 @@ final class ShopRounds {
             StringBuilder said = new StringBuilder("warming up");
             for (ShopWay way : probes.keySet()) {
                 int share =
-                        way == ShopWay.SINGLE || way == ShopWay.SAGAS || way == ShopWay.STAGES
-                                ? 1
-                                : way == ShopWay.FLOOR ? 30 : 6;
+                        switch (way) {
+                            case SINGLE, SAGAS -> 1;
+                            case STEPS, STAGES, ROUNDS -> 3;
+                            case BATCHED, SCHEDULER, DBOS -> 6;
+                            case FLOOR -> 30;
+                        };
                 long half = warmUpMs / WARM_UP_ROUNDS / share / 2;
                 said.append(", %s %.0f".formatted(way, probe(way).peak(way.part, senders, half)));
                 if (way.part == Part.QUEUE) {

@@ -520,7 +520,7 @@ public final class Flow extends PlanningSteps {
     private String unique(String wanted) {
         String base =
                 StagePlan.prefix(planned == null ? 1 : planned.stage())
-                        + wanted.replaceAll("[.$]", "-");
+                        + wanted.replace('.', '-').replace('$', '-');
         String name = base;
         while (!names.add(name)) {
             name = base + "-" + numbers.merge(base, 2, (last, first) -> last + 1);

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -131,22 +132,17 @@ final class FactWriter {
             Payload plan,
             List<Integer> starts,
             Consumer<MpregException> onRefusal,
-            Runnable stored) {
+            ObjLongConsumer<FactRecord> stored) {
+        FactRecord record =
+                new FactRecord(resident.id, resident.since, stage, plan, starts, stage.number());
         var unused =
                 keep(
                         stage,
-                        new FactRecord(
-                                        resident.id,
-                                        resident.since,
-                                        stage,
-                                        plan,
-                                        starts,
-                                        stage.number())
-                                .encode(),
+                        record.encode(),
                         onRefusal,
                         ref -> {
                             resident.addFact(ref);
-                            stored.run();
+                            stored.accept(record, ref);
                         });
     }
 

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.WorkflowFunctions;
@@ -12,13 +13,16 @@ import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.graph.GraphBuilder;
 import io.mpreg.engine.rpc.graph.StageRules;
+import io.mpreg.engine.rpc.history.FactRecord;
 import io.mpreg.engine.rpc.history.Round;
 import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
 import io.mpreg.wire.rpc.StagePlan;
 import io.mpreg.wire.rpc.TriggeredCalls;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -28,9 +32,16 @@ import java.util.stream.Stream;
  * @param first the request as it is stored
  * @param stored the same with the steps of its round
  * @param caller the submitter, with the permissions of today
+ * @param begun the records of the stages that this activation has stored, by their references and
+ *     without their plans. They spare each further stage their decoding
  */
 record LoadedCall(
-        StoredCall first, StoredCall stored, Round round, Graph graph, ClientContext caller) {
+        StoredCall first,
+        StoredCall stored,
+        Round round,
+        Graph graph,
+        ClientContext caller,
+        Map<Long, FactRecord> begun) {
 
     /**
      * Builds the graph of a request's first stage.
@@ -49,7 +60,8 @@ record LoadedCall(
                 stored,
                 round,
                 GraphBuilder.ofStored(services.host().settings(), stored.request(), caller),
-                caller);
+                caller,
+                Map.of());
     }
 
     /* The last stage of a child stays open for as long as its parent may want it undone. */
@@ -70,7 +82,32 @@ record LoadedCall(
     LoadedCall withStarts(List<Integer> steps) {
         StoredCall started = first.withStarts(steps);
         return new LoadedCall(
-                started, started.withSteps(request().commands(), true), round, graph, caller);
+                started,
+                started.withSteps(request().commands(), true),
+                round,
+                graph,
+                caller,
+                begun);
+    }
+
+    /**
+     * Returns this call once its last stage is stored.
+     *
+     * @param former the call of the stage before
+     */
+    LoadedCall storedAs(Round known, long ref, FactRecord record, LoadedCall former) {
+        Map<Long, FactRecord> records = new HashMap<>(former.begun);
+        records.values().removeIf(one -> former.round.stage(one.stage()).isEmpty());
+        records.put(
+                ref,
+                new FactRecord(
+                        record.requestId(),
+                        record.since(),
+                        record.fact(),
+                        Payload.NULL,
+                        record.starts(),
+                        record.stage()));
+        return new LoadedCall(first, stored, known, graph, caller, records);
     }
 
     RpcRequest request() {

@@ -200,22 +200,15 @@ final class Stages {
                                 ? Optional.of(past(step, progress))
                                 : Optional.empty());
         Round round = call.round().and(stage, plan.steps, plan.plan.size());
-        LoadedCall next =
-                new LoadedCall(
-                        plan.next.first(),
-                        plan.next.stored(),
-                        round,
-                        plan.next.graph(),
-                        plan.next.caller());
         changing = true;
         writer.writeStage(
                 stage,
                 plan.plan,
                 mayStart && history.stop() == null
-                        ? Starts.first(next, store.services, turns)
+                        ? Starts.first(plan.next, store.services, turns)
                         : List.of(),
                 onRefusal,
-                () -> stored = next);
+                (record, ref) -> stored = plan.next.storedAs(round, ref, record, call));
     }
 
     private Fact.Past past(CommandPlan step, long progress) {

@@ -40,7 +40,7 @@ record StoredCourse(LoadedCall call, History history) {
         StoredCall first = known != null ? known.first() : store.request(resident.ref);
         Round round = Round.first(first);
         long[] refs = resident.facts();
-        Map<Long, FactRecord> kept = new HashMap<>();
+        Map<Long, FactRecord> kept = new HashMap<>(known != null ? known.begun() : Map.of());
         LongFunction<FactRecord> facts =
                 ref ->
                         kept.containsKey(ref)
@@ -51,7 +51,7 @@ record StoredCourse(LoadedCall call, History history) {
         if (round.isStaged()) {
             int begin = 1;
             for (long ref : refs) {
-                FactRecord record = store.fact(ref);
+                FactRecord record = facts.apply(ref);
                 if (record.value().size() <= KEPT_BYTES) {
                     kept.put(ref, record);
                 }
@@ -69,7 +69,7 @@ record StoredCourse(LoadedCall call, History history) {
         if (call == null
                 || call.round().present().number() != (stages.isEmpty() ? 1 : stages.lastKey())) {
             for (long ref : stages.values()) {
-                FactRecord record = facts.apply(ref);
+                FactRecord record = known == null ? facts.apply(ref) : store.fact(ref);
                 round =
                         round.and(
                                 (Fact.Stage) record.fact(),
