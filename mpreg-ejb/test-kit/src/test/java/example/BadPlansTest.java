@@ -94,6 +94,23 @@ class BadPlansTest extends StageFixture {
     }
 
     @Test
+    void aMethodThatOnlyTheLatestInstanceLacksCanStillBePlanned() {
+        start(2);
+        Gone gone = MpregServices.proxy(mpreg(), Gone.class);
+        cluster.nodes().getLast().restartWith(Worker.class);
+        pass(ofSeconds(30));
+
+        plan(
+                "o",
+                (next, number, given) -> {
+                    next.run(gone::away, "a");
+                    return next.last();
+                });
+
+        assertThat(calls).containsExactly("away a");
+    }
+
+    @Test
     void stepsThatAreNotReturned() {
         start(1);
         assertFault(

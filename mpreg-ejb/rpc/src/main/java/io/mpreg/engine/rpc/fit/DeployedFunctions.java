@@ -83,13 +83,19 @@ public final class DeployedFunctions {
                 .toList();
     }
 
-    /** Refuses a graph with a call that no method takes. */
+    /**
+     * Refuses a graph with a call that no method takes. An instance with other methods counts for
+     * as long as it runs, or a plan would wait for a rollout that may not be one.
+     */
     public void requireFit(Graph graph) {
         for (CommandPlan plan :
                 Stream.concat(graph.commands().stream(), graph.compensations().values().stream())
                         .toList()) {
             Optional<String> reason =
-                    misfit(plan, RemainingCall.of("", plan.name(), plan, any -> JsonKind.ANY));
+                    misfit(
+                            plan,
+                            RemainingCall.of("", plan.name(), plan, any -> JsonKind.ANY),
+                            Duration.ZERO);
             if (reason.isPresent()) {
                 throw MpregException.of(
                         ErrorCode.BAD_GRAPH,
@@ -101,11 +107,11 @@ public final class DeployedFunctions {
 
     /** Returns why no method takes a call of a workflow; empty if one may. */
     public Optional<String> misfit(CommandPlan plan, History history) {
-        return misfit(plan, RemainingCall.of("", plan, history));
+        return misfit(plan, RemainingCall.of("", plan, history), ROLLOUT);
     }
 
-    private Optional<String> misfit(CommandPlan plan, RemainingCall call) {
-        return misfit(call.function(), call.versions(), call.args(), call.kwargs())
+    private Optional<String> misfit(CommandPlan plan, RemainingCall call, Duration rollout) {
+        return misfit(call.function(), call.versions(), call.args(), call.kwargs(), rollout)
                 .filter(any -> plan.requirements().cluster().isEmpty());
     }
 
@@ -115,6 +121,15 @@ public final class DeployedFunctions {
             VersionConstraint versions,
             List<JsonKind> args,
             Map<String, JsonKind> kwargs) {
+        return misfit(function, versions, args, kwargs, ROLLOUT);
+    }
+
+    private Optional<String> misfit(
+            String function,
+            VersionConstraint versions,
+            List<JsonKind> args,
+            Map<String, JsonKind> kwargs,
+            Duration rollout) {
         Declared known = declared.get(function);
         if (known == null) {
             return Optional.empty();
@@ -140,16 +155,16 @@ public final class DeployedFunctions {
                                                 one.descriptor().name().equals(function)
                                                         && versions.admits(
                                                                 one.descriptor().version()))
-                                .noneMatch(one -> mayStandIn(one, known)));
+                                .noneMatch(one -> mayStandIn(one, known, rollout)));
     }
 
     /* The declarations say nothing of other clusters, nor of handlers. An annotated method always describes its result. */
-    private boolean mayStandIn(Provider provider, Declared known) {
+    private boolean mayStandIn(Provider provider, Declared known, Duration rollout) {
         FunctionSpec spec = provider.descriptor().spec();
         List<String> names = List.copyOf(spec.parameters().keySet());
         return spec.result().isEmpty()
                 || !provider.reach().cluster().isEmpty()
-                || (clock.nanos() - known.since >= ROLLOUT.toNanos()
+                || (clock.nanos() - known.since >= rollout.toNanos()
                         && known.signatures.stream()
                                 .noneMatch(
                                         one ->
