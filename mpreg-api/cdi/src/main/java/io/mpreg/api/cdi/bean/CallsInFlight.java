@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -35,8 +34,8 @@ public final class CallsInFlight {
     /** The actions that fail the open stages, and end the waits for futures. */
     private final Set<Runnable> stages = ConcurrentHashMap.newKeySet();
 
-    /** The waits that the stop ends. */
-    private final Set<CountDownLatch> waits = ConcurrentHashMap.newKeySet();
+    /** The actions that end the waits for events. */
+    private final Set<Runnable> waits = ConcurrentHashMap.newKeySet();
 
     private volatile boolean waitsEnded;
     private volatile boolean stopping;
@@ -83,18 +82,24 @@ public final class CallsInFlight {
     /** Ends all waits in {@link #awaitEvent}, also later ones, but still allows calls. */
     public void endWaits() {
         waitsEnded = true;
-        waits.forEach(CountDownLatch::countDown);
+        waits.forEach(Runnable::run);
     }
 
-    /** Waits for an event; returns false if the stop or {@link #endWaits} has come. */
-    public boolean awaitEvent(CountDownLatch event) throws InterruptedException {
-        waits.add(event);
+    /**
+     * Waits for an event; returns false if the stop or {@link #endWaits} has come, which completes
+     * it. The test kit can tell that a future has released its thread, but not that a latch has.
+     */
+    public boolean awaitEvent(CompletableFuture<Boolean> event) throws InterruptedException {
+        Runnable end = () -> event.complete(true);
+        waits.add(end);
         try {
             if (!waitsEnded) {
-                event.await();
+                event.get();
             }
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("an event cannot fail", e);
         } finally {
-            waits.remove(event);
+            waits.remove(end);
         }
         return !waitsEnded;
     }

@@ -95,8 +95,8 @@ public final class SubscriberCalls {
     }
 
     private boolean awaitLate() throws InterruptedException {
-        CountDownLatch event = new CountDownLatch(1);
-        var unused = late.thenRun(event::countDown);
+        CompletableFuture<Boolean> event = new CompletableFuture<>();
+        var unused = late.thenRun(() -> event.complete(true));
         return running.awaitEvent(event);
     }
 
@@ -165,8 +165,8 @@ public final class SubscriberCalls {
     }
 
     private boolean await(Duration pause) throws InterruptedException {
-        CountDownLatch over = new CountDownLatch(1);
-        node.executeLater(pause, over::countDown);
+        CompletableFuture<Boolean> over = new CompletableFuture<>();
+        node.executeLater(pause, () -> over.complete(true));
         return running.awaitEvent(over);
     }
 
