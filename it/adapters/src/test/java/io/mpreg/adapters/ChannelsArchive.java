@@ -36,6 +36,7 @@ final class ChannelsArchive {
             mp.messaging.outgoing.secret.connector=mpreg
 
             mp.messaging.connector.mpreg.prefetch=8
+            mpreg.client.patience=2m
             """;
 
     private ChannelsArchive() {}

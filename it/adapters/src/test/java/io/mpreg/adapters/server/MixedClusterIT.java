@@ -67,6 +67,10 @@ class MixedClusterIT {
                 new WebArchive()
                         .type(StartupSender.class.getName())
                         .type(StartupDeclarer.class.getName())
+                        // On a busy machine the WAR starts long before the EAR.
+                        .text(
+                                "classes/META-INF/microprofile-config.properties",
+                                "mpreg.client.patience=2m")
                         .writeTo(folder.resolve("early.war"));
         List<NodeSpec> specs =
                 ClusterSpecs.of(

@@ -87,6 +87,7 @@ class InjectionTest {
                     .hasMessageContaining("application 'application' has found no node")
                     .hasMessageContaining("mpreg.client.url is not set")
                     .hasMessageContaining("io.mpreg:type=Bridge")
+                    .hasMessageContaining("raise mpreg.client.patience")
                     .hasMessageContaining("Deploy mpreg.ear");
         }
     }

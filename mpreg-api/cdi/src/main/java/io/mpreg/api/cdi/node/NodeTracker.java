@@ -400,7 +400,9 @@ public final class NodeTracker implements AutoCloseable {
                         + ": "
                         + NodeLocator.describeSearch()
                         + ". Deploy mpreg.ear in this server, or check the log for why it has not"
-                        + " started; or set "
+                        + " started; raise "
+                        + ApplicationSettings.PATIENCE
+                        + " if it is only slow to start; or set "
                         + ApplicationSettings.URL
                         + " to the ws:// or wss:// address of a node elsewhere",
                 Map.of("application", name, "waitedMs", patience.toMillis()));
