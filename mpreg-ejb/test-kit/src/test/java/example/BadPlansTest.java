@@ -111,6 +111,32 @@ class BadPlansTest extends StageFixture {
     }
 
     @Test
+    void aPlannedMethodThatARolloutThenRemovesIsReportedAndRunsOnceItIsBack() {
+        start(2);
+        Gone gone = MpregServices.proxy(mpreg(), Gone.class);
+        cluster.nodes().getLast().restartWith(Worker.class);
+        pass(ofSeconds(30));
+        plan(
+                "o",
+                (next, number, given) -> {
+                    next.sleep(ofMinutes(2));
+                    next.run(gone::away, "a");
+                    return next.last();
+                });
+
+        cluster.nodes().getFirst().restartWith(Worker.class);
+        pass(ofMinutes(1));
+        assertThat(alerts("workflow_misfit")).singleElement().asString().contains("gone.away");
+        pass(ofMinutes(1));
+        assertThat(calls).isEmpty();
+
+        cluster.nodes().getLast().restartWith(Worker.class, Leaving.class);
+        pass(ofMinutes(1));
+        assertThat(calls).containsExactly("away a");
+        assertThat(state("o")).isEqualTo(WorkflowState.SUCCEEDED);
+    }
+
+    @Test
     void stepsThatAreNotReturned() {
         start(1);
         assertFault(
