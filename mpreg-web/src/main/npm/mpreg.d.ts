@@ -22,6 +22,17 @@
  * @returns {T} the action's result
  */
 export declare function correlated<T>(correlationId: string | undefined, action: () => T): T;
+/**
+ * Runs an action with carried values, such as `{tenant: "acme"}`. What it sends, publishes, calls or submits before its
+ * first `await` has them. Callbacks run with the `carried` values of their message or call; after an `await`, pass
+ * those here.
+ *
+ * @template T
+ * @param {Record<string, string|undefined>} values they replace those of the same names; `undefined` removes one
+ * @param {() => T} action
+ * @returns {T} the action's result
+ */
+export declare function carrying<T>(values: Record<string, string | undefined>, action: () => T): T;
 /** The topics of the node's events: `controlTopics.queueDlq("orders.eu")`. A value that is left out gives a wildcard. */
 export declare const controlTopics: Readonly<{
     rpcCommandStarted: (...values: any[]) => any;
@@ -216,6 +227,10 @@ export type Message = {
     topic: string;
     payload: any;
     headers: Record<string, string>;
+    /**
+     * the carried values among the headers, by their names
+     */
+    carried: Record<string, string>;
     messageId: string;
     /**
      * ISO-8601
@@ -232,6 +247,10 @@ export type Delivery = {
     topic: string | null;
     payload: any;
     headers: Record<string, string>;
+    /**
+     * the carried values among the headers, by their names
+     */
+    carried: Record<string, string>;
     /**
      * 1 for the first one
      */
@@ -475,6 +494,10 @@ export type Invocation = {
      */
     headers?: Record<string, string>;
     /**
+     * the carried values among the headers, by their names
+     */
+    carried: Record<string, string>;
+    /**
      * the remaining time on arrival
      */
     deadlineMs: number;
@@ -616,6 +639,7 @@ export type Schedule = {
  * @property {string} topic
  * @property {any} payload
  * @property {Record<string, string>} headers
+ * @property {Record<string, string>} carried the carried values among the headers, by their names
  * @property {string} messageId
  * @property {string} timestamp ISO-8601
  * @property {boolean} replayed whether it came from the backlog
@@ -627,6 +651,7 @@ export type Schedule = {
  * @property {string|null} topic
  * @property {any} payload
  * @property {Record<string, string>} headers
+ * @property {Record<string, string>} carried the carried values among the headers, by their names
  * @property {number} attempt 1 for the first one
  * @property {boolean} redelivered whether a consumer may have had the message before
  * @property {string} timestamp
@@ -723,6 +748,7 @@ export type Schedule = {
  * @property {string} [principal] the authenticated caller
  * @property {string[]} [roles] the caller's roles
  * @property {Record<string, string>} [headers] the call's context; give it to what you publish after an `await`
+ * @property {Record<string, string>} carried the carried values among the headers, by their names
  * @property {number} deadlineMs the remaining time on arrival
  * @property {AbortSignal} signal aborted when the caller gives up
  * @property {(percent: number, step?: string) => Promise<any>} progress reports progress
@@ -1061,7 +1087,8 @@ export declare class Mpreg {
      * names the nodes and queues that have not answered.
      *
      * @param {{state?: WorkflowState, stuck?: boolean, kind?: string, from?: Date | string, until?: Date | string, limit?: number,
-     *   cursor?: string}} [options] the times are those of the submission
+     *   cursor?: string, carried?: Record<string, string>}} [options] the times are those of the submission; a workflow must
+     *   have all `carried` values
      * @returns {Promise<{workflows: WorkflowInfo[], next?: string, counts: Record<string, number>, stuck: number, missing: string[]}>}
      */
     workflows(options?: {
@@ -1072,6 +1099,7 @@ export declare class Mpreg {
         until?: Date | string;
         limit?: number;
         cursor?: string;
+        carried?: Record<string, string>;
     }): Promise<{
         workflows: WorkflowInfo[];
         next?: string;

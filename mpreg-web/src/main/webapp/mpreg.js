@@ -38,6 +38,8 @@ const CORRELATED = /^(publish|queue\.send|queue\.sendVia|rpc\.call|rpc\.submit|c
 const BOUND = /^(queue\.(ack|nack|extend)|lock\.cancel|subscription\.ack|rpc\.(return|progress|cancel))$/;
 /** Operations whose replies hold 64-bit numbers that must not be rounded. */
 const EXACT = /^(lock|counter)\./;
+/** The start of the headers with carried values. */
+const CARRIED = "mpreg.carried.";
 /** The header with the types of other headers. */
 const TYPES = "mpreg.types";
 const LEASE_MS = 10_000;
@@ -84,7 +86,22 @@ let callHeaders;
  * @returns {T} the action's result
  */
 export function correlated(correlationId, action) {
-  return scoped(correlationId, traceOf(callHeaders), action);
+  return scoped(correlationId, contextOf(callHeaders), action);
+}
+
+/**
+ * Runs an action with carried values, such as `{tenant: "acme"}`. What it sends, publishes, calls or submits before its
+ * first `await` has them. Callbacks run with the `carried` values of their message or call; after an `await`, pass
+ * those here.
+ *
+ * @template T
+ * @param {Record<string, string|undefined>} values they replace those of the same names; `undefined` removes one
+ * @param {() => T} action
+ * @returns {T} the action's result
+ */
+export function carrying(values, action) {
+  const added = Object.entries(values).map(([name, value]) => [CARRIED + name, value == null ? undefined : String(value)]);
+  return scoped(correlation, { ...callHeaders, ...Object.fromEntries(added) }, action);
 }
 
 function scoped(correlationId, headers, action) {
@@ -231,6 +248,7 @@ export function inOrder(...commands) {
  * @property {string} topic
  * @property {any} payload
  * @property {Record<string, string>} headers
+ * @property {Record<string, string>} carried the carried values among the headers, by their names
  * @property {string} messageId
  * @property {string} timestamp ISO-8601
  * @property {boolean} replayed whether it came from the backlog
@@ -243,6 +261,7 @@ export function inOrder(...commands) {
  * @property {string|null} topic
  * @property {any} payload
  * @property {Record<string, string>} headers
+ * @property {Record<string, string>} carried the carried values among the headers, by their names
  * @property {number} attempt 1 for the first one
  * @property {boolean} redelivered whether a consumer may have had the message before
  * @property {string} timestamp
@@ -353,6 +372,7 @@ export function inOrder(...commands) {
  * @property {string} [principal] the authenticated caller
  * @property {string[]} [roles] the caller's roles
  * @property {Record<string, string>} [headers] the call's context; give it to what you publish after an `await`
+ * @property {Record<string, string>} carried the carried values among the headers, by their names
  * @property {number} deadlineMs the remaining time on arrival
  * @property {AbortSignal} signal aborted when the caller gives up
  * @property {(percent: number, step?: string) => Promise<any>} progress reports progress
@@ -748,6 +768,16 @@ function traceOf(headers) {
   return headers?.traceparent ? { traceparent: headers.traceparent, tracestate: headers.tracestate } : undefined;
 }
 
+const carriedHeaders = (headers) => Object.entries(headers ?? {}).filter(([name, value]) => name.startsWith(CARRIED) && value?.trim());
+
+const carriedOf = (headers) => Object.fromEntries(carriedHeaders(headers).map(([name, value]) => [name.slice(CARRIED.length), value]));
+
+/* Returns the headers that a callback hands on, or undefined. */
+function contextOf(headers) {
+  const carried = carriedHeaders(headers);
+  return carried.length > 0 ? { ...traceOf(headers), ...Object.fromEntries(carried) } : traceOf(headers);
+}
+
 /* A message without a correlation id uses its message id. */
 function correlationOf(message) {
   return message.headers?.correlationId ?? message.messageId;
@@ -897,6 +927,7 @@ export class Mpreg {
   /** The node's frame limit, in bytes. */
   #frameBytes = Infinity;
   /** Those of {@link FEATURES} that the node of this connection has. */
+  #nodeVersion = "";
   #features = [];
   /** Encoded requests, sent when the current task ends. */
   #outgoing = [];
@@ -1277,11 +1308,16 @@ export class Mpreg {
    * names the nodes and queues that have not answered.
    *
    * @param {{state?: WorkflowState, stuck?: boolean, kind?: string, from?: Date | string, until?: Date | string, limit?: number,
-   *   cursor?: string}} [options] the times are those of the submission
+   *   cursor?: string, carried?: Record<string, string>}} [options] the times are those of the submission; a workflow must
+   *   have all `carried` values
    * @returns {Promise<{workflows: WorkflowInfo[], next?: string, counts: Record<string, number>, stuck: number, missing: string[]}>}
    */
-  workflows(options = {}) {
-    return this.request("rpc.workflows", options);
+  async workflows(options = {}) {
+    const page = await this.request("rpc.workflows", options);
+    if (Object.keys(options.carried ?? {}).length > 0 && /^0\.[1-5]\./.test(this.#nodeVersion)) {
+      throw new MpregError("MPREG-1400", "carried: the node is too old to select by value; upgrade the node", { field: "carried" });
+    }
+    return page;
   }
 
   // ---- queues
@@ -2350,6 +2386,7 @@ export class Mpreg {
       const hello = await this.#ask("hello", greeting, Math.min(HELLO_MS, this.#options.timeoutMs), true);
       this.#frameBytes = hello.limits?.frameBytes ?? Infinity;
       this.#features = hello.features ?? [];
+      this.#nodeVersion = hello.version ?? "";
       await this.#restore();
     } catch (failure) {
       if (this.#socket === socket) {
@@ -2574,7 +2611,8 @@ export class Mpreg {
       if (callHeaders && CORRELATED.test(op)) {
         const chain = /^(publish|queue)/.test(op) ? callHeaders["mpreg.chain"] : undefined;
         const trace = fields.headers?.traceparent ? undefined : traceOf(callHeaders);
-        fields = { ...fields, headers: { ...trace, "mpreg.chain": chain, ...fields.headers } };
+        const carried = op.startsWith("cache.") ? undefined : Object.fromEntries(carriedHeaders(callHeaders));
+        fields = { ...fields, headers: { ...trace, ...carried, "mpreg.chain": chain, ...fields.headers } };
       }
       if (correlation && CORRELATED.test(op)) {
         fields = { ...fields, correlationId: fields.correlationId ?? fields.headers?.correlationId ?? correlation };
@@ -2752,6 +2790,7 @@ export class Mpreg {
   }
 
   #message(message) {
+    message.carried = carriedOf(message.headers);
     const mark = this.#marks.get(message.subscription);
     this.#marks.delete(message.subscription);
     let subscription = this.#subscriptions.get(message.subscription);
@@ -2766,7 +2805,7 @@ export class Mpreg {
       }
       let result;
       this.#guarded(() => {
-        result = scoped(correlationOf(message), traceOf(message.headers), () => subscription.callback(message));
+        result = scoped(correlationOf(message), contextOf(message.headers), () => subscription.callback(message));
       });
       if (mark !== undefined && subscription.fields.durable !== undefined) {
         this.#handled(subscription.fields.durable, mark, result);
@@ -2789,7 +2828,7 @@ export class Mpreg {
         return;
       }
       try {
-        await scoped(correlationOf(message), traceOf(message.headers), () => callback(message));
+        await scoped(correlationOf(message), contextOf(message.headers), () => callback(message));
         if (mark !== undefined && this.#socket === socket) {
           this.#acknowledge(durable, mark);
         }
@@ -2921,12 +2960,13 @@ export class Mpreg {
       missed: 0,
       redelivered: frame.attempt > 1,
       ...frame,
+      carried: carriedOf(frame.headers),
       ack: async () => (await this.request("queue.ack", { delivery: id })).acknowledged > 0,
       nack,
       extend: (ms) => this.request("queue.extend", { delivery: id, ms }),
     };
     try {
-      await scoped(correlationOf(frame), traceOf(frame.headers), () => consumer.callback(delivery));
+      await scoped(correlationOf(frame), contextOf(frame.headers), () => consumer.callback(delivery));
     } catch (failure) {
       console.warn("MPREG: the callback of a consumer failed", failure);
       if (!consumer.fields.autoAck) {
@@ -2960,6 +3000,7 @@ export class Mpreg {
     try {
       const invocation = {
         ...frame,
+        carried: carriedOf(frame.headers),
         signal: controller.signal,
         progress: (percent, step = "") => this.request("rpc.progress", { invocation: id, percent, step }),
       };

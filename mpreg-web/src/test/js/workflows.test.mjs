@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { inOrder, MpregError, MpregRefusal, ref } from "./mpreg.mjs";
+import { carrying, correlated, inOrder, MpregError, MpregRefusal, ref } from "./mpreg.mjs";
 import { node } from "./scripted-node.mjs";
 
 const current = (answers) => node({ hello: ({ features }) => ({ features }), ...answers });
@@ -234,4 +234,40 @@ test("a node that would wait for a second event does not get a workflow that sha
   const waiting = ["a", "b"].map((name) => command(name, { args: [ref.event("paid")] }));
   await assert.rejects(mpreg.submit(waiting), { details: { field: "oneEventEach" } });
   assert.equal(await mpreg.submit(waiting.slice(1)), "r");
+});
+
+test("callbacks read carried values and pass them on, and carrying sets them", async () => {
+  const it = node({ "rpc.register": () => ({ provider: "p" }), "queue.consume": () => ({ consumer: "c" }), subscribe: () => ({ subscription: "s" }) });
+  const mpreg = await it.connect();
+  const read = [];
+  const pass = (what) => (item) => {
+    read.push(item.carried);
+    correlated("own", () => mpreg.send("out", what));
+  };
+  await mpreg.register("f", pass("call"));
+  await mpreg.consume("q", pass("delivery"));
+  await mpreg.subscribe("t", pass("message"));
+  const headers = { "mpreg.carried.tenant": "acme", other: "x" };
+  it.last().push({ op: "rpc.invoke", invocation: "i", provider: "p", args: [], headers });
+  it.last().push({ op: "delivery", consumer: it.of("queue.consume")[0].consumer ?? "c", delivery: "d", headers });
+  it.last().push({ op: "message", subscription: it.of("subscribe")[0].subscription ?? "s", headers });
+  await mpreg.request("ping");
+  await carrying({ tenant: "globex", order: 7 }, () => carrying({ tenant: undefined }, () => mpreg.send("out", "set")));
+  await mpreg.send("out", "outside");
+
+  assert.deepEqual(read, Array(3).fill({ tenant: "acme" }));
+  const acme = { "mpreg.carried.tenant": "acme" };
+  assert.deepEqual(Object.fromEntries(it.of("queue.send").map((frame) => [frame.payload, frame.headers])), {
+    call: acme,
+    delivery: acme,
+    message: acme,
+    set: { "mpreg.carried.order": "7" },
+    outside: undefined,
+  });
+});
+
+test("the list of an older node is not taken for the workflows with a value", async () => {
+  const mpreg = await node({ hello: () => ({ version: "0.5.0" }) }).connect();
+  await assert.rejects(mpreg.workflows({ carried: { tenant: "acme" } }), /too old/);
+  await mpreg.workflows();
 });

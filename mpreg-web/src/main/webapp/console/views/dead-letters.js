@@ -3,14 +3,16 @@ import { path } from "../api.js";
 import { count, shortened, time } from "../format.js";
 import { html } from "../preact.js";
 import { setQuery } from "../route.js";
+import { CarriedFilter, carriedOf, validFilter } from "../ui/carried.js";
 import { action } from "../ui/dialog.js";
 import { button } from "../ui/parts.js";
 import { actions, List, numeric, prose, text } from "../ui/table.js";
 import { BROWSE_MS, Messages } from "./messages.js";
 import { edit, move, rateField, startTask } from "./repairs.js";
 
+/* `messages` is their number, or the value that selects them. */
 function remedies(queue, filter, messages) {
-  const subject = `${count(messages, "dead letter")} of ${queue}`;
+  const subject = `${typeof messages === "number" ? count(messages, "dead letter") : `all dead letters with ${messages}`} of ${queue}`;
   const address = (verb) => path`queues/${queue}/dead-letters/${verb}`;
   const start = (verb) => startTask(address(verb), { filter });
   return [
@@ -20,9 +22,11 @@ function remedies(queue, filter, messages) {
   ];
 }
 
-export function DeadLetters({ queue, dead, may, cause, causeId }) {
+export function DeadLetters({ queue, dead, may, cause, causeId, carried }) {
   const address = path`queues/${queue}/dead-letters`;
   const offer = (filter, messages) => may.includes("administer") && remedies(queue, filter, messages);
+  const wanted = validFilter(carried);
+  const title = `Dead letters${cause ? `: ${cause}` : ""}${wanted ? ` with ${wanted}` : ""}`;
   const columns = [
     prose("Cause", "cause"),
     numeric("Messages", "messages"),
@@ -35,9 +39,10 @@ export function DeadLetters({ queue, dead, may, cause, causeId }) {
   ];
   return html`<${List} title="Dead letters by cause" from="${address}/causes" query=${{ patterns: true }} limit=${10} everyMs=${BROWSE_MS} columns=${columns} />
     ${may.includes("administer") && html`<p class="bar"><span class="note">All causes</span>${offer(undefined, dead)}</p>`}
+    <p class="bar"><${CarriedFilter} text=${carried} />${wanted && offer({ headers: carriedOf(wanted, "mpreg.carried.") }, wanted)}</p>
     ${
-      (cause || causeId) &&
-      html`<${Messages} name="dead-letters" title="Dead letters: ${cause}" from=${path`queues/${queue}/messages`} query=${{ state: "dead", ...(causeId ? { causeId } : { cause }) }} filter="Part of id, header or payload" when=${text("Died", "diedAt", time)}
+      (cause || causeId || wanted) &&
+      html`<${Messages} name="dead-letters" title=${title} from=${path`queues/${queue}/messages`} query=${{ state: "dead", with: wanted, ...(causeId ? { causeId } : { cause }) }} filter="Part of id, header or payload" when=${text("Died", "diedAt", time)}
       moreActions=${(row) => [may.includes("administer") && may.includes("send") && edit(queue, row), offer({ messageIds: [row.messageId] }, 1)]} />`
     }`;
 }

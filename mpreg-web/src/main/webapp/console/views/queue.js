@@ -120,7 +120,7 @@ export function Queue({ name, query }) {
       <${Card} value=${number(data.sentPerSecond)} unit="/s sent" curve=${{ curves: data.curves, figure: "sent", unit: "/s" }} />
       <${Card} value=${number(data.acknowledgedPerSecond)} unit="/s acknowledged" curve=${{ curves: data.curves, figure: "acknowledged", unit: "/s" }} />
     </div>
-    <div>${data.dead > 0 && data.may.includes("browse") && html`<${DeadLetters} ...${data} cause=${query.cause} causeId=${query.causeId} />`}</div>
+    <div>${data.dead > 0 && data.may.includes("browse") && html`<${DeadLetters} ...${data} cause=${query.cause} causeId=${query.causeId} carried=${query.with} />`}</div>
     ${isStream(data) && html`<${Groups} ...${data} address=${address} />`}
     <${List} title="Consumers" from="${address}/consumers" columns=${consumerColumns(data, address)} />
     ${data.may.includes("browse") && isStream(data) && html`<${RetainedMessages} address=${address} nextOffset=${data.nextOffset} query=${query} />`}

@@ -3,6 +3,7 @@ import { path, request, useResource, withQuery } from "../api.js";
 import { count, duration, list, number, shortened, time, words } from "../format.js";
 import { html, useState } from "../preact.js";
 import { go, href, setQuery } from "../route.js";
+import { CarriedFilter, carriedOf, validFilter } from "../ui/carried.js";
 import { CommandGraph } from "../ui/command-graph.js";
 import { confirmed } from "../ui/dialog.js";
 import { code, link, Notice, onSubmit, Resource, state, tone } from "../ui/parts.js";
@@ -63,6 +64,7 @@ function search({ kinds = {} }, query) {
       <option value="">All kinds</option>${names.map((kind) => html`<option value=${kind}>${kind} (${number(kinds[kind] ?? 0)})</option>`)}
     </select>
     ${moment("Submitted from", "from")}${moment("until", "until")}
+    <${CarriedFilter} text=${query.with} />
   </p>`;
 }
 
@@ -76,9 +78,9 @@ export const Workflows = ({ query }) => html`<h1>Workflows</h1>
     <input type="search" name="id" required aria-label="Workflow id" placeholder="Workflow id" /><button>Open</button>
   </form>
   <${List} from="workflows" ordered columns=${WORKFLOWS}
-    query=${{ ...selection(query), cause: query.cause }}
-    notice=${(page) => [search(page, query), tabs(page, query), mayDecideAll(page, query) && forAll(selection(query))]}
-    empty=${query.stuck ? "No workflow is stuck" : "No workflows"} />`;
+    query=${{ ...selection(query), cause: query.cause, with: validFilter(query.with) }}
+    notice=${(page) => [search(page, query), tabs(page, query), mayDecideAll(page, query) && forAll({ ...selection(query), carried: carriedOf(validFilter(query.with)) })]}
+    empty=${(query.stuck ? "No workflow is stuck" : "No workflows") + (validFilter(query.with) ? ` with ${query.with}` : "")} />`;
 
 /** The workflow with this id as a table, or nothing. */
 export function FoundWorkflow({ name }) {
@@ -282,6 +284,9 @@ function controls(workflow) {
   ];
 }
 
+const carriedLink = ([name, value]) =>
+  html`<a href=${href("workflows", "", { with: `${name}=${value}` })} title="All workflows with this value">${name}=${shortened(value, 60)}</a>`;
+
 export function Workflow({ name, query }) {
   const select = (step) => setQuery({ step });
   const view = (report) => {
@@ -307,6 +312,7 @@ export function Workflow({ name, query }) {
         ${workflow.may.includes("cancel") && [held.length === 1 && verdictOn(workflow, held[0]), controls(workflow)]}
         <span class="note">${workflow.kind && `${workflow.kind} · `}${workflow.owner && `${workflow.owner} `}on ${workflow.node} · ${time(workflow.submittedAt)} · ${age(workflow)}</span>
       </p>
+      ${workflow.carried && html`<p class="bar"><span class="note">Carries</span>${Object.entries(workflow.carried).map(carriedLink)}</p>`}
       <${Stages} workflow=${workflow} />
       <${OpenWaits} workflow=${workflow} />
       <${CommandGraph} label="Steps" commands=${commands} focus=${focus} onSelect=${select} />

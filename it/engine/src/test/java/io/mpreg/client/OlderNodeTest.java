@@ -32,6 +32,7 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.api.workflow.Retry;
+import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.client.connection.ClientSettings;
 import io.mpreg.client.link.Connector;
 import io.mpreg.client.link.Link;
@@ -471,6 +472,32 @@ class OlderNodeTest {
 
             queues.consume(spec.from(StreamPosition.NEXT), Payload.class, any -> {});
             assertThat(asked).contains("queue.consume");
+        }
+    }
+
+    @Test
+    void aListOfAllWorkflowsIsNotTakenForThoseWithAValue() {
+        replies =
+                request ->
+                        Map.of(
+                                "op",
+                                "ok",
+                                "version",
+                                "0.5.0",
+                                "workflows",
+                                List.of(),
+                                "counts",
+                                Map.of(),
+                                "stuck",
+                                0,
+                                "missing",
+                                List.of());
+        try (RemoteMpregClient client = connect(ClientSettings.of("test"))) {
+            assertThatThrownBy(
+                            () ->
+                                    client.workflows()
+                                            .find(WorkflowQuery.all(), Map.of("tenant", "a")))
+                    .hasMessageStartingWith("carried: the node is too old");
         }
     }
 }

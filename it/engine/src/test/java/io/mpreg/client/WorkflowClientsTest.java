@@ -13,7 +13,9 @@ import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.FunctionSpec;
@@ -30,6 +32,7 @@ import io.mpreg.api.workflow.Flow;
 import io.mpreg.api.workflow.Retry;
 import io.mpreg.api.workflow.Stage;
 import io.mpreg.api.workflow.StopCause;
+import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowStages;
@@ -55,6 +58,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -290,5 +294,64 @@ public class WorkflowClientsTest {
                                                 unnumbered,
                                                 new StepTry.Planning(2, 9, List.of(id))))
                 .hasMessageContaining("it must begin with 's2-'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JSON", "BINARY"})
+    void aRemoteClientPassesCarriedValuesOnAndSearchesByThem(String way) throws Exception {
+        MpregClient client = client(way);
+        Map<String, String> acme = Map.of("tenant", "acme");
+        CompletableFuture<Void> died = new CompletableFuture<>();
+        client.queues().create(QueueSpec.named("orders"));
+        client.queues().create(QueueSpec.named("mails"));
+        client.queues()
+                .consume(
+                        "orders",
+                        String.class,
+                        order -> {
+                            client.rpc()
+                                    .submit(
+                                            RpcRequest.of(Command.of("tell", "tell", order.body()))
+                                                    .requestId(order.body()));
+                            var unused = order.ack();
+                        });
+        client.rpc()
+                .register(
+                        FunctionSpec.named("tell"),
+                        call ->
+                                client.topics()
+                                        .publish("told", call.arg(0, String.class))
+                                        .matched());
+        client.topics()
+                .subscribe(
+                        "told", String.class, told -> client.queues().send("mails", told.body()));
+        AtomicInteger dead = new AtomicInteger();
+        client.queues()
+                .consume(
+                        "mails",
+                        String.class,
+                        mail ->
+                                mail.nack(Refusal.deadLetter("no address"))
+                                        .thenRun(
+                                                () -> {
+                                                    if (dead.incrementAndGet() == 2) {
+                                                        died.complete(null);
+                                                    }
+                                                }));
+
+        client.queues().send("orders", "of nobody");
+        client.queues()
+                .send(
+                        "orders",
+                        QueueMessage.of("of acme")
+                                .headers(Headers.NONE.withCarried("tenant", "acme")));
+        died.get();
+
+        assertThat(client.queues().deadLetters("mails", acme, 9))
+                .map(letter -> letter.payload().text())
+                .containsExactly("\"of acme\"");
+        assertThat(client.workflows().find(WorkflowQuery.all(), acme).page().workflows())
+                .map(WorkflowInfo::requestId)
+                .containsExactly("of acme");
     }
 }

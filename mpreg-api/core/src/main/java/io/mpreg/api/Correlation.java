@@ -77,7 +77,8 @@ public final class Correlation {
     }
 
     /**
-     * Returns the thread's correlation id and trace context, for {@link #enter} on another thread.
+     * Returns the thread's correlation id, trace context and the carried values that it only passes
+     * on, for {@link #enter} on another thread.
      *
      * @since 0.2
      */
@@ -87,9 +88,11 @@ public final class Correlation {
 
     private static @Nullable Object inCurrentTrace(String correlationId) {
         Objects.requireNonNull(correlationId, "correlationId");
-        return capture() instanceof ThreadScope.Traced scope
-                ? TraceScope.of(correlationId, TraceScope.current(scope))
-                : correlationId;
+        Object current = capture();
+        Object id = ThreadScope.carrying(correlationId, ThreadScope.carried(current));
+        return current instanceof ThreadScope.Traced scope
+                ? TraceScope.of(id, TraceScope.current(scope))
+                : id;
     }
 
     /**
@@ -119,8 +122,8 @@ public final class Correlation {
                         ? given
                         : trace.onto(given);
         return withId(
-                ThreadScope.withoutTrace(id) instanceof CallScope call
-                        ? CallScope.inherit(call.headers(), headers)
+                ThreadScope.correlation(id) instanceof CallScope call
+                        ? CallScope.inheritTraceAndChain(call.headers(), headers)
                         : headers,
                 id);
     }

@@ -1,5 +1,6 @@
 package io.mpreg.api;
 
+import io.mpreg.wire.trace.CarriedValues;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -63,6 +64,13 @@ public record Headers(Map<String, String> values) {
      * %2C}, {@code %3D} and {@code %20} for a percent sign, a comma, an equals sign and a blank.
      */
     public static final String TYPES = "mpreg.types";
+
+    /**
+     * The start of the headers with carried values, such as {@code mpreg.carried.tenant}.
+     *
+     * @since 0.6
+     */
+    public static final String CARRIED = CarriedValues.PREFIX;
 
     /** No headers. */
     public static final Headers NONE = new Headers(Map.of());
@@ -150,6 +158,27 @@ public record Headers(Map<String, String> values) {
         List<String> declarations = declarationsExcept(name);
         put(more, declarations, name, value);
         return declare(more, declarations);
+    }
+
+    /**
+     * Returns the carried values by their names.
+     *
+     * @since 0.6
+     */
+    public Map<String, String> carried() {
+        return Collections.unmodifiableMap(CarriedValues.in(values));
+    }
+
+    /**
+     * Returns a copy with a carried value. It takes precedence over that of the sender's thread.
+     *
+     * @throws MpregRequestException {@link ErrorCode#BAD_REQUEST} for a bad name, or for a value
+     *     that is blank, longer than 256 characters or not on one line
+     * @since 0.6
+     */
+    public Headers withCarried(String name, String value) {
+        CarriedValues.check(name, value);
+        return with(CARRIED + name, value);
     }
 
     /** Returns the sender's name, if the sender was authenticated. */

@@ -30,6 +30,10 @@ class WorkflowCommandsTest extends ScriptedNode {
                 "workflow retry",
                 "workflow retry r --kind k",
                 "workflow retry r --stuck",
+                "workflow retry r --with tenant=acme",
+                "workflow ls --with acme",
+                "workflow ls --with tenant=",
+                "queue find",
                 "workflow edit r --step a -y",
                 "workflow edit r --step a --set 0=oops -y",
                 "workflow verdict r --step a -y",
@@ -370,5 +374,35 @@ class WorkflowCommandsTest extends ScriptedNode {
 
         assertThat(requests.getFirst()).contains("\"step\":\"latest:charge\"");
         assertThat(requests.getLast()).contains("\"command\":\"latest:sleep\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+    workflow ls                    | with=tenant%3Da%26b&with=order%3D7
+    queue browse q --dead          | with=tenant%3Da%26b&with=order%3D7
+    queue find                     | with=tenant%3Da%26b&with=order%3D7
+    workflow retry --kind k        | "carried":{"order":"7","tenant":"a&b"}
+    queue redrive q -y             | "mpreg.carried.tenant":"a&b"
+    workflow submit {"headers":{"own":"kept"}} | "own":"kept"
+    workflow submit {"commands":[]} | "mpreg.carried.tenant":"a&b"
+    """)
+    void carriedValuesSelectOrAreSent(String line, String sent) {
+        replies.add("{'items':[],'total':0,'requestId':'r'}");
+
+        Result result = run((line + " --with tenant=a&b --with order=7").split(" ", -1));
+
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(requests.getFirst()).contains(sent);
+    }
+
+    @Test
+    void aWorkflowShowsItsCarriedValuesAsText() {
+        replies.add("{" + INFO + ",'carried':{'tenant':'a\\u001b[2J','order':'7'}}");
+
+        assertThat(run("workflow", "info", "order-17").out().lines())
+                .containsSequence("with order=7", "with tenant=a\\u001b[2J");
     }
 }

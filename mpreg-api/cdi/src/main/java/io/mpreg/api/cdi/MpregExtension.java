@@ -5,11 +5,13 @@ import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
 import io.mpreg.api.cache.MpregRegion;
+import io.mpreg.api.carrier.MpregCarrier;
 import io.mpreg.api.cdi.bean.EjbUsers;
 import io.mpreg.api.cdi.bean.StartGate;
 import io.mpreg.api.cdi.cache.CacheCalls;
 import io.mpreg.api.cdi.cache.CacheMethods;
 import io.mpreg.api.cdi.cache.DeclaredRegions;
+import io.mpreg.api.cdi.carrier.CarrierChecks;
 import io.mpreg.api.cdi.client.InjectedClient;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
@@ -113,7 +115,8 @@ public class MpregExtension implements Extension {
     private final ApplicationTransactions transactions;
     private final ObservedCalls observed;
     private final ServedMethods methods;
-    private final CacheMethods cacheMethods = new CacheMethods();
+    private final CarrierChecks carrierChecks;
+    private final CacheMethods cacheMethods;
     private final DeclaredRegions declaredRegions = new DeclaredRegions();
     private final MonitorBeans monitors = new MonitorBeans();
     private final SuppliedCodec codec = new SuppliedCodec();
@@ -159,6 +162,8 @@ public class MpregExtension implements Extension {
         this.configuration = configuration;
         this.node = new NodeTracker(() -> captured(capture), host);
 
+        this.carrierChecks = new CarrierChecks(node.carriers());
+        this.cacheMethods = new CacheMethods(carrierChecks);
         this.transactions = new ApplicationTransactions(node, host.clock());
         this.gate = new StartGate(ejbUsers, node, transactions::callClean);
         this.driven = new DrivenBeans(node);
@@ -246,6 +251,7 @@ public class MpregExtension implements Extension {
                         MpregSchedule.class,
                         MpregElected.class,
                         MpregProvider.class,
+                        MpregCarrier.class,
                         MpregLocked.class
                     })
                     ProcessAnnotatedType<?> type) {
@@ -255,14 +261,16 @@ public class MpregExtension implements Extension {
     /* EJBs may be absent, so the event cannot name their annotation. */
     void anyType(@Observes ProcessAnnotatedType<?> type) {
         driven.inspect(type.getAnnotatedType().getJavaClass());
+        carrierChecks.type(type.getAnnotatedType().getJavaClass());
     }
 
-    void bean(@Observes ProcessManagedBean<?> bean) {
+    void bean(@Observes ProcessManagedBean<?> bean, BeanManager manager) {
         node.startup().include(bean.getAnnotatedBeanClass().getJavaClass());
         unseen.discovered(bean.getAnnotatedBeanClass().getJavaClass());
         if (!rewriter.admit(bean.getAnnotatedBeanClass().getJavaClass())) {
             return;
         }
+        node.carriers().inspect(bean.getBean(), bean.getAnnotatedBeanClass(), manager);
         locked.inspect(bean.getAnnotatedBeanClass());
         UnseenAnnotations.inInterfaces(bean.getAnnotatedBeanClass()).forEach(MpregExtension::warn);
         methods.inspect(bean.getBean(), bean.getAnnotatedBeanClass());
@@ -350,8 +358,11 @@ public class MpregExtension implements Extension {
         services.beans(discovery);
         // Now, because a bean may use a region before the application has started.
         declaredRegions.specs().forEach(node.regions()::add);
+        methods.addTo(carrierChecks);
+        locked.addTo(carrierChecks);
         Stream.of(
                         rewriter.problems(),
+                        carrierChecks.problems(),
                         senders.problems(),
                         locked.problems(),
                         methods.problems(),
@@ -391,6 +402,7 @@ public class MpregExtension implements Extension {
                         () -> unseen.outsideBeans(application).forEach(MpregExtension::warn));
             }
         }
+        carrierChecks.warnings().forEach(MpregExtension::warn);
         if (isUsed() || codec.isPresent()) {
             checkDeclarations(validation);
         }

@@ -40,6 +40,7 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.form.Operation;
+import io.mpreg.wire.queue.DeadLetterSearch;
 import io.mpreg.wire.queue.MessageForms;
 import io.mpreg.wire.queue.MessageForms.Listing;
 import io.mpreg.wire.queue.MessageForms.Page;
@@ -50,6 +51,7 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -244,7 +246,12 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public RoutedReceipt sendVia(String topic, @Nullable Object payload) {
-        return routed(via(topic, QueueMessage.of(payload)));
+        return sendMessageVia(topic, QueueMessage.of(payload));
+    }
+
+    @Override
+    public RoutedReceipt sendMessageVia(String topic, QueueMessage message) {
+        return routed(via(topic, message));
     }
 
     @Override
@@ -324,6 +331,21 @@ public final class RemoteQueues implements QueueClient {
     @Override
     public List<DeadLetter> deadLetters(String queue, int limit) {
         return pages(MessageForms.LIST_DEAD, queue, limit);
+    }
+
+    @Override
+    public List<DeadLetter> deadLetters(String queue, Map<String, String> carried, int limit) {
+        DeadLetterSearch search = new DeadLetterSearch(carried, limit);
+        Optional<String> cursor = Optional.empty();
+        do {
+            Page<DeadLetter> page =
+                    connection.call(
+                            MessageForms.LIST_DEAD,
+                            new Listing(queue, Optional.empty(), DeadLetterSearch.PAGE, cursor));
+            page.messages().forEach(search::offer);
+            cursor = page.cursor();
+        } while (cursor.isPresent() && !search.isComplete());
+        return search.found();
     }
 
     /*

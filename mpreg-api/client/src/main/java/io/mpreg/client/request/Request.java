@@ -25,6 +25,7 @@ import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.NewerFields;
 import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.WorkflowOptions;
+import io.mpreg.wire.trace.CarriedHeaders;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,25 +104,23 @@ public final class Request {
         return this;
     }
 
-    /** Adds the calling thread's correlation id to a publication that has none. */
+    /** Adds what a publication lacks of the calling thread's correlation and carried values. */
     @SuppressWarnings("ReferenceEquality") // unchanged headers are the same object
     static Publication correlated(Publication message) {
-        Headers headers = Correlation.onto(message.headers());
+        Headers headers = CarriedHeaders.ofThread(Correlation.onto(message.headers()));
         return headers == message.headers() ? message : message.headers(headers);
     }
 
-    /** Adds the calling thread's correlation id to a queue message that has none. */
+    /** Does the same for a queue message. */
     @SuppressWarnings("ReferenceEquality") // unchanged headers are the same object
     public static QueueMessage correlated(QueueMessage message) {
-        Headers headers = Correlation.onto(message.headers());
+        Headers headers = CarriedHeaders.ofThread(Correlation.onto(message.headers()));
         return headers == message.headers() ? message : message.headers(headers);
     }
 
-    /**
-     * Adds the calling thread's correlation id and trace context to an RPC request that has none.
-     */
+    /** Does the same for an RPC request. */
     public static RpcRequest correlated(RpcRequest given) {
-        RpcRequest calls = CallScope.traced(given);
+        RpcRequest calls = CallScope.carrying(CallScope.traced(given));
         return calls.correlationId().isPresent()
                 ? calls
                 : Correlation.current().map(calls::correlationId).orElse(calls);

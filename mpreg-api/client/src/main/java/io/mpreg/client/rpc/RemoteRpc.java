@@ -1,5 +1,6 @@
 package io.mpreg.client.rpc;
 
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
@@ -46,6 +47,7 @@ import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.StepTry;
 import io.mpreg.wire.rpc.WorkflowForms;
 import io.mpreg.wire.rpc.WorkflowPositions;
+import io.mpreg.wire.trace.CarriedValues;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -102,6 +104,14 @@ public final class RemoteRpc implements RpcClient, FlowHost, ArrivedRequests {
     public CompletionStage<Value> callAsync(String function, @Nullable Object... args) {
         return start(
                 RpcRequest.of(Command.of(CallCodec.COMMAND, function, args)),
+                result -> result.result(CallCodec.COMMAND));
+    }
+
+    @Override
+    public CompletionStage<Value> callWith(
+            Headers headers, String function, @Nullable Object[] args) {
+        return start(
+                RpcRequest.of(Command.of(CallCodec.COMMAND, function, args)).headers(headers),
                 result -> result.result(CallCodec.COMMAND));
     }
 
@@ -184,7 +194,8 @@ public final class RemoteRpc implements RpcClient, FlowHost, ArrivedRequests {
     public WorkflowOverview overview(WorkflowQuery query, StopCause... only) {
         WorkflowOverview found =
                 connection.call(
-                        WorkflowForms.LIST, new WorkflowForms.Search(query, List.of(only), false));
+                        WorkflowForms.LIST,
+                        new WorkflowForms.Search(query, List.of(only), false, Map.of()));
         if (query.isSearch() && !connection.supports(Feature.SIGNALS)) {
             throw MpregRequestException.field(
                     "kind", "the node is too old to select by kind or time; upgrade the node");
@@ -192,6 +203,19 @@ public final class RemoteRpc implements RpcClient, FlowHost, ArrivedRequests {
         if (only.length > 0 && found.causes().isEmpty() && !found.page().workflows().isEmpty()) {
             throw MpregRequestException.field(
                     "causes", "the node is too old to select by cause; upgrade the node");
+        }
+        return found;
+    }
+
+    @Override
+    public WorkflowOverview find(WorkflowQuery query, Map<String, String> carried) {
+        WorkflowOverview found =
+                connection.call(
+                        WorkflowForms.LIST,
+                        new WorkflowForms.Search(query, List.of(), false, carried));
+        if (!CarriedValues.areKnownTo(connection.node().version())) {
+            throw MpregRequestException.field(
+                    "carried", "the node is too old to select by value; upgrade the node");
         }
         return found;
     }
@@ -207,7 +231,7 @@ public final class RemoteRpc implements RpcClient, FlowHost, ArrivedRequests {
     public DecisionTally decideAll(WorkflowQuery query, Decision decision) {
         return connection.call(
                 WorkflowForms.DECIDE_ALL,
-                new WorkflowForms.ForAll(query, EncodedDecision.of(decision, codec)));
+                new WorkflowForms.ForAll(query, Map.of(), EncodedDecision.of(decision, codec)));
     }
 
     @Override

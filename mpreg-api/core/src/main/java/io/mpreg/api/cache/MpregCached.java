@@ -18,8 +18,9 @@ import java.lang.annotation.Target;
  *
  * <p>In a key, <code>{name}</code> stands for a parameter and <code>{0}</code> for the first
  * parameter. <code>{name.field.other}</code> follows record components, getters, map keys or list
- * positions. All other text is literal. Each value becomes one segment, escaped by {@link
- * CacheKey}, so that {@link CacheClient#invalidatePattern} can match it.
+ * positions. <code>{carried.tenant}</code> is the value of that {@link
+ * io.mpreg.api.carrier.Carrier}. All other text is literal. Each value becomes one segment, escaped
+ * by {@link CacheKey}, so that {@link CacheClient#invalidatePattern} can match it.
  *
  * <p>A method gets no result of another method, bean class or application, even under the same key.
  * The first result is stored under the key, and the others beside it. Invalidating the key, or a

@@ -14,6 +14,7 @@ import io.mpreg.api.stream.StreamStart;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -173,6 +174,15 @@ public interface QueueClient {
         return sendVia(topic, QueueMessage.of(payload), SendStrategy.FANOUT_ALL);
     }
 
+    /**
+     * Works like {@link #sendVia(String, Object)} for a message with headers or options.
+     *
+     * @since 0.6
+     */
+    default RoutedReceipt sendMessageVia(String topic, QueueMessage message) {
+        return sendVia(topic, message, SendStrategy.FANOUT_ALL);
+    }
+
     /** Sends to the queues that the strategy selects from those bound to the topic. */
     RoutedReceipt sendVia(String topic, QueueMessage message, SendStrategy strategy);
 
@@ -283,6 +293,18 @@ public interface QueueClient {
 
     /** Returns the first dead letters of a queue. */
     List<DeadLetter> deadLetters(String queue, int limit);
+
+    /**
+     * Returns the first dead letters of a queue that have all of some carried values. It reads the
+     * dead letters until it has enough.
+     *
+     * @since 0.6
+     */
+    default List<DeadLetter> deadLetters(String queue, Map<String, String> carried, int limit) {
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "this client cannot search the dead letters of queue '" + queue + "'");
+    }
 
     /** Returns the dead letter with that id, if the queue has it. */
     Optional<DeadLetter> deadLetter(String queue, Ulid messageId);

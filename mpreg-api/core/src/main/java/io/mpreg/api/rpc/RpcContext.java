@@ -67,8 +67,8 @@ public interface RpcContext {
 
     /**
      * Returns the headers of the request. Messages that the function sends on its own thread
-     * inherit {@link Headers#TRACE_PARENT} and {@link Headers#CHAIN}; on another thread, give them
-     * these headers.
+     * inherit {@link Headers#TRACE_PARENT}, {@link Headers#CHAIN} and the carried values; on
+     * another thread, give them these headers.
      */
     default Headers headers() {
         return Headers.NONE;

@@ -1,19 +1,26 @@
 package io.mpreg.api.spi;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Value;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.workflow.WorkflowOverview;
+import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.wire.rpc.StepTry;
 import io.mpreg.wire.rpc.WorkflowPositions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A client of RPC, as the builder of a workflow and the provider of its steps need it. Applications
- * do not use it.
+ * A client of RPC, as the builder of a workflow, the provider of its steps and the injected client
+ * need it. Applications do not use it.
  *
  * @since 0.5
  */
@@ -52,6 +59,12 @@ public interface FlowHost {
      * @since 0.6
      */
     Optional<WorkflowStages> stages(String requestId);
+
+    /** Works like {@link RpcClient#callAsync} for a call with headers. */
+    CompletionStage<Value> callWith(Headers headers, String function, @Nullable Object[] args);
+
+    /** Lists the workflows that have all of some carried values. */
+    WorkflowOverview find(WorkflowQuery query, Map<String, String> carried);
 
     /**
      * Returns how far up to {@link WorkflowPositions#MAX_IDS} workflows have come. An id that fails

@@ -2,6 +2,7 @@ package io.mpreg.api.spi;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.monitor.TraceContext;
+import io.mpreg.wire.trace.CarriedValues;
 import io.mpreg.wire.trace.ThreadScope;
 import org.jspecify.annotations.Nullable;
 
@@ -31,12 +32,15 @@ public final class TraceScope extends ThreadScope.Traced {
     }
 
     /**
-     * Returns the scope of a message, or the correlation id itself if the message has no context.
+     * Returns the scope of a message, or the correlation id itself if the message has neither a
+     * context nor carried values.
      */
     public static @Nullable Object ofMessage(@Nullable Object correlation, Headers headers) {
         return headers.values().isEmpty()
                 ? correlation
-                : of(correlation, TraceContext.in(headers.values()).orElse(null));
+                : of(
+                        ThreadScope.carrying(correlation, CarriedValues.in(headers.values())),
+                        TraceContext.in(headers.values()).orElse(null));
     }
 
     /** Returns the context of OpenTelemetry's current span, or else that of the thread's value. */

@@ -1,6 +1,7 @@
 package io.mpreg.api.transaction;
 
 import io.mpreg.api.Correlation;
+import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.ValueCodec;
@@ -13,6 +14,7 @@ import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.name.TopicGrammar;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.CallWriter;
+import io.mpreg.wire.trace.CarriedHeaders;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Optional;
@@ -55,7 +57,7 @@ public final class DeferredOperations {
                 nextId(),
                 publication
                         .payload(codec.encode(publication.payload()))
-                        .headers(Correlation.onto(publication.headers())));
+                        .headers(inherited(publication.headers())));
     }
 
     /** Defers a send to a queue. */
@@ -94,14 +96,21 @@ public final class DeferredOperations {
         return new DeferredOperation.Call(
                 id,
                 request.requestId().orElseGet(id::toString),
-                Payload.json(Json.write(new CallWriter(codec).of(CallScope.traced(correlated)))));
+                Payload.json(
+                        Json.write(
+                                new CallWriter(codec)
+                                        .of(CallScope.carrying(CallScope.traced(correlated))))));
+    }
+
+    private static Headers inherited(Headers given) {
+        return CarriedHeaders.ofThread(Correlation.onto(given));
     }
 
     private QueueMessage encoded(QueueMessage message) {
         return new QueueMessage(
                 codec.encode(message.payload()),
                 message.topic(),
-                Correlation.onto(message.headers()),
+                inherited(message.headers()),
                 message.messageId(),
                 message.guarantee(),
                 message.priority(),

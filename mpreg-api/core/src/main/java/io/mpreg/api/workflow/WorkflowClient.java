@@ -3,6 +3,7 @@ package io.mpreg.api.workflow;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.spi.FlowHost;
 import io.mpreg.api.spi.PlanningCall;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -52,6 +53,20 @@ public final class WorkflowClient {
      */
     public Optional<WorkflowStages> stages(String id) {
         return FlowHost.of(rpc).stages(id);
+    }
+
+    /**
+     * Lists the workflows of a query that were started with all of some {@linkplain
+     * io.mpreg.api.carrier.Carrier carried values}. The page's counts are of those workflows too.
+     *
+     * <pre>{@code
+     * mpreg.workflows().find(WorkflowQuery.all().onlyStuck(), Map.of("tenant", "acme"));
+     * }</pre>
+     *
+     * @since 0.6
+     */
+    public WorkflowOverview find(WorkflowQuery query, Map<String, String> carried) {
+        return FlowHost.of(rpc).find(query, carried);
     }
 
     /** Sends a signal as {@link RpcClient#signal(String, String, Object)} does. */

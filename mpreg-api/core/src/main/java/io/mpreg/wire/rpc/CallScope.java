@@ -5,6 +5,8 @@ import io.mpreg.api.monitor.TraceContext;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.spi.TraceScope;
+import io.mpreg.wire.trace.CarriedHeaders;
+import io.mpreg.wire.trace.CarriedValues;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,13 @@ public record CallScope(String correlationId, Headers headers) {
                 : request.headers(trace.get().onto(request.headers()));
     }
 
+    /** Adds the carried values that the calling thread passes on to a request. */
+    @SuppressWarnings("ReferenceEquality") // unchanged headers are the same object
+    public static RpcRequest carrying(RpcRequest request) {
+        Headers headers = CarriedHeaders.ofThread(request.headers());
+        return headers == request.headers() ? request : request.headers(headers);
+    }
+
     /**
      * Returns the headers that a function sees. A function with topics begins a chain if there is
      * none, so the first call of a chain carries no header.
@@ -48,10 +57,16 @@ public record CallScope(String correlationId, Headers headers) {
     }
 
     /**
-     * Adds the trace context and the chain of a cause to the headers of its effect, unless those
-     * have their own.
+     * Adds the trace context, the chain and the carried values of a cause to the headers of its
+     * effect, unless those have their own.
      */
     public static Headers inherit(Headers cause, Headers effect) {
+        return CarriedHeaders.with(
+                inheritTraceAndChain(cause, effect), CarriedValues.in(cause.values()));
+    }
+
+    /** Works like {@link #inherit}, but leaves the carried values out. */
+    public static Headers inheritTraceAndChain(Headers cause, Headers effect) {
         if (cause.values().isEmpty()) {
             return effect;
         }

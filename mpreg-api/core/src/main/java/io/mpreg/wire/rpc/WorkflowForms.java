@@ -16,7 +16,9 @@ import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.form.Operation;
+import io.mpreg.wire.trace.CarriedValues;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The operations that show and steer submitted requests. */
@@ -57,11 +59,24 @@ public final class WorkflowForms {
      *
      * @param causes the only ones to list; none for all workflows
      * @param open whether those are left out that have ended and need nobody
+     * @param carried the values that a workflow must have to be listed and counted
      */
-    public record Search(WorkflowQuery query, List<StopCause> causes, boolean open) {}
+    public record Search(
+            WorkflowQuery query,
+            List<StopCause> causes,
+            boolean open,
+            Map<String, String> carried) {
+
+        public Search {
+            CarriedValues.check(carried);
+        }
+    }
 
     public static final Form<Search> SEARCH =
-            Form.builder(Search.class).inline("query", QUERY).omitPreset("causes", "open").build();
+            Form.builder(Search.class)
+                    .inline("query", QUERY)
+                    .omitPreset("causes", "open", "carried")
+                    .build();
 
     public static final Operation<String, Optional<WorkflowReport>> STATUS =
             Operation.of(
@@ -121,13 +136,15 @@ public final class WorkflowForms {
                     FLAG.in("decided"));
 
     /** The request of {@link #DECIDE_ALL}. */
-    public record ForAll(WorkflowQuery query, EncodedDecision decision) {}
+    public record ForAll(
+            WorkflowQuery query, Map<String, String> carried, EncodedDecision decision) {}
 
     public static final Operation<ForAll, DecisionTally> DECIDE_ALL =
             Operation.of(
                     "rpc.decideAll",
                     Form.builder(ForAll.class)
                             .inline("query", QUERY)
+                            .omitPreset("carried")
                             .inline("decision", EncodedDecision.FORM)
                             .build(),
                     Form.of(DecisionTally.class));

@@ -1,11 +1,12 @@
 package io.mpreg.wire.trace;
 
+import java.util.Map;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The slot in which a thread keeps its scope. A scope is an object whose {@code toString} is the
- * correlation id, or a {@link Traced} around such an object, or null.
+ * correlation id, or null. Carried values may be around it, and a {@link Traced} around both.
  *
  * <p><b>Threads.</b> Each thread has its own slot.
  */
@@ -28,6 +29,14 @@ public final class ThreadScope {
             this.trace = trace;
         }
 
+        @Override
+        public String toString() {
+            return correlation == null ? "" : correlation.toString();
+        }
+    }
+
+    /** A correlation with the values that the thread's sends pass on. */
+    private record Carrying(@Nullable Object correlation, Map<String, String> values) {
         @Override
         public String toString() {
             return correlation == null ? "" : correlation.toString();
@@ -84,6 +93,36 @@ public final class ThreadScope {
     /** Returns the correlation inside a traced scope, or any other scope itself. */
     public static @Nullable Object withoutTrace(@Nullable Object scope) {
         return scope instanceof Traced traced ? traced.correlation : scope;
+    }
+
+    /** Returns the correlation of a scope, without its trace context and its values. */
+    public static @Nullable Object correlation(@Nullable Object scope) {
+        Object inner = withoutTrace(scope);
+        return inner instanceof Carrying carrying ? carrying.correlation : inner;
+    }
+
+    /** Returns the carried values of a scope. */
+    public static Map<String, String> carried(@Nullable Object scope) {
+        return withoutTrace(scope) instanceof Carrying carrying ? carrying.values : Map.of();
+    }
+
+    /** Returns a correlation with carried values; the same object if there are none. */
+    public static @Nullable Object carrying(
+            @Nullable Object correlation, Map<String, String> values) {
+        return values.isEmpty() ? correlation : new Carrying(correlation, values);
+    }
+
+    /**
+     * Replaces only the carried values of the thread's scope.
+     *
+     * @return the argument for {@link #leave}
+     */
+    public static @Nullable Object carry(Map<String, String> values) {
+        @Nullable Object[] slot = SLOT.get();
+        Object before = slot[0];
+        Object inner = carrying(correlation(before), values);
+        slot[0] = before instanceof Traced traced ? new Traced(inner, traced.trace) : inner;
+        return before;
     }
 
     /**

@@ -1,6 +1,7 @@
 /**
- * The correlation id and trace context of a thread, below the API types that show them. {@code
- * Correlation} and {@code TraceContext} use it. Start at {@link io.mpreg.wire.trace.ThreadScope}.
+ * The correlation id, trace context and carried values of a thread, below the API types that show
+ * them. {@code Correlation} and {@code TraceContext} use it. Start at {@link
+ * io.mpreg.wire.trace.ThreadScope}.
  */
 @ApiStatus.Internal
 @NullMarked

@@ -10,6 +10,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.jms.destination.Destinations;
 import io.mpreg.jms.destination.MpregDestination;
 import io.mpreg.jms.error.JmsErrors;
+import io.mpreg.wire.trace.CarriedHeaders;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -75,7 +76,8 @@ public final class OutgoingMessage {
         putFields(own, headers);
         own.properties().values().forEach((name, value) -> putProperty(name, value, headers));
         stamp(message, to, used);
-        return new OutgoingMessage(target, used, body.payload(), Headers.ofTyped(headers));
+        return new OutgoingMessage(
+                target, used, body.payload(), CarriedHeaders.ofThread(Headers.ofTyped(headers)));
     }
 
     /* A field that has its default is left out. */

@@ -1,5 +1,6 @@
 package io.mpreg.cli.command;
 
+import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.rpc.Command;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,6 +32,8 @@ public final class CallCommand extends BaseCommand implements Runnable {
 
     @Option(names = "--cluster", description = "The cluster that runs the function.")
     @Nullable String cluster;
+
+    @Mixin CarriedOption carried = new CarriedOption();
 
     public CallCommand(Connector connector) {
         super(connector);
@@ -49,6 +53,7 @@ public final class CallCommand extends BaseCommand implements Runnable {
                                                 cluster == null
                                                         ? command
                                                         : command.targetCluster(cluster))
+                                        .headers(new Headers(carried.headers()))
                                         .timeout(connector.timeout()));
         Payload value = result.result(command.name()).payload();
         terminal.result(

@@ -64,11 +64,12 @@ record Content(Payload payload, Map<String, String> headers) {
         return new Content(payload, headers);
     }
 
-    /* Types, and the headers of Jakarta Messaging, say how to read the message. */
+    /* Types, carried values and the headers of Jakarta Messaging say how to read the message. */
     private static boolean isOfTheNode(String name) {
         return name.equals(Headers.PRINCIPAL)
                 || (name.startsWith("mpreg.")
                         && !name.equals(Headers.TYPES)
+                        && !name.startsWith(Headers.CARRIED)
                         && !name.startsWith("mpreg.jms."));
     }
 }

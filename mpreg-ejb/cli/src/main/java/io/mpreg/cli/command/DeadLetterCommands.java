@@ -9,6 +9,7 @@ import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Table;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -33,6 +34,8 @@ public final class DeadLetterCommands extends BaseCommand {
         @Option(names = "--id", description = "Only this message; may be repeated.")
         @Nullable List<String> ids;
 
+        @Mixin CarriedOption carried = new CarriedOption();
+
         @Option(names = "--per-second", paramLabel = "N", description = "The greatest rate.")
         @Nullable Double perSecond;
 
@@ -41,9 +44,17 @@ public final class DeadLetterCommands extends BaseCommand {
                 throw CommandFailure.wrongUse(
                         "--cause is empty; leave it out to take all dead letters");
             }
+            Map<String, String> headers = carried.headers();
             return Row.of(
                     "filter",
-                    Row.of("reason", cause, "messageIds", ids).fields(),
+                    Row.of(
+                                    "reason",
+                                    cause,
+                                    "messageIds",
+                                    ids,
+                                    "headers",
+                                    headers.isEmpty() ? null : headers)
+                            .fields(),
                     "perSecond",
                     perSecond);
         }

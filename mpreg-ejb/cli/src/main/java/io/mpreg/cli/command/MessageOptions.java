@@ -49,6 +49,8 @@ final class MessageOptions {
             description = "A header. -H mpreg.types=amount=int makes the header amount a number.")
     Map<String, String> headers = new LinkedHashMap<>();
 
+    @Mixin CarriedOption carried = new CarriedOption();
+
     @Option(names = "--guarantee", description = "One of ${COMPLETION-CANDIDATES}.")
     Optional<Guarantee> guarantee = Optional.empty();
 
@@ -78,6 +80,7 @@ final class MessageOptions {
                     Content content = all.get(sent + open.size());
                     Map<String, String> merged = new HashMap<>(content.headers());
                     merged.putAll(headers);
+                    merged.putAll(carried.headers());
                     open.add(start.apply(content.payload(), new Headers(merged)));
                 }
                 open.remove().run();

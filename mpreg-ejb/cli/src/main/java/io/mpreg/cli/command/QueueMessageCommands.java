@@ -131,6 +131,8 @@ public final class QueueMessageCommands extends BaseCommand {
                 description = "A condition on the headers of waiting messages.")
         @Nullable String selector;
 
+        @Mixin CarriedOption carried = new CarriedOption();
+
         @Option(
                 names = "--due",
                 description = "Leaves out the waiting messages that are not due yet.")
@@ -167,6 +169,8 @@ public final class QueueMessageCommands extends BaseCommand {
                                             state,
                                             "filter",
                                             filter,
+                                            "with",
+                                            carried.parameter(),
                                             "selector",
                                             selector,
                                             "delayed",

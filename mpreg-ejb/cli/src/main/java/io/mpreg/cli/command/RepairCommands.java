@@ -74,10 +74,13 @@ public final class RepairCommands extends BaseCommand {
     @Command(name = "find", description = "Searches the messages of all queues, in all states.")
     final class Find implements Runnable {
         @Parameters(
+                arity = "0..1",
                 paramLabel = "TEXT",
                 description =
                         "A part of the id, the topic, a header, the payload, the ordering key or the last error.")
-        String text = "";
+        @Nullable String text;
+
+        @Mixin CarriedOption carried = new CarriedOption();
 
         @Option(names = "--queues", description = "A part of the names of the queues.")
         @Nullable String queues;
@@ -87,10 +90,21 @@ public final class RepairCommands extends BaseCommand {
 
         @Override
         public void run() {
+            if (text == null && carried.values().isEmpty()) {
+                throw CommandFailure.wrongUse("give a TEXT, or --with");
+            }
             terminal.table(
                     rest().list(
                                     "messages",
-                                    Row.of("filter", text, "queues", queues, "payload", true),
+                                    Row.of(
+                                            "filter",
+                                            text,
+                                            "with",
+                                            carried.parameter(),
+                                            "queues",
+                                            queues,
+                                            "payload",
+                                            true),
                                     limit),
                     QueueMessageCommands.columns(new Table().texts("queue")));
         }

@@ -9,9 +9,11 @@ import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Terminal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,20 +30,31 @@ final class WorkflowChoice {
     @Option(names = "--stuck", description = "With --kind, only those that need an operator.")
     boolean stuck;
 
+    @Mixin CarriedOption carried = new CarriedOption();
+
     /** Names the choice for people, and refuses one that is unclear. */
     String text() {
         if ((id == null) == (kind == null) || (stuck && kind == null)) {
             throw CommandFailure.wrongUse("give either an ID, or --kind and perhaps --stuck");
         }
+        if (id != null && !carried.values().isEmpty()) {
+            throw CommandFailure.wrongUse("--with narrows --kind; leave it out for one workflow");
+        }
         return id != null
                 ? id
-                : "all " + (stuck ? "stuck" : "open") + " workflows of the kind " + kind;
+                : "all "
+                        + (stuck ? "stuck" : "open")
+                        + " workflows of the kind "
+                        + kind
+                        + carried.clause();
     }
 
     /** Sends a decision, and fails unless each workflow has taken it. */
     void decide(RestClient rest, Terminal terminal, Row decision) {
         if (kind != null) {
-            decideAll(rest, terminal, decision.with("kind", kind).with("stuck", stuck));
+            Row all = decision.with("kind", kind).with("stuck", stuck);
+            Map<String, String> values = carried.values();
+            decideAll(rest, terminal, values.isEmpty() ? all : all.with("carried", values));
         } else {
             terminal.result(
                     rest.send("POST", path("workflows", text(), "decide"), decision),

@@ -9,6 +9,7 @@ import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.PositionText;
 import io.mpreg.cli.terminal.Row;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.rpc.ResultForm;
@@ -58,6 +59,7 @@ public final class WorkflowCommands extends BaseCommand {
                             paramLabel = "TIME",
                             description = "Only those submitted before an age or a time.")
                     @Nullable String until,
+            @Mixin CarriedOption carried,
             @Option(
                             names = "--limit",
                             defaultValue = "100",
@@ -79,7 +81,9 @@ public final class WorkflowCommands extends BaseCommand {
                                         "from",
                                         time(from),
                                         "until",
-                                        time(until)),
+                                        time(until),
+                                        "with",
+                                        carried.parameter()),
                                 limit);
         terminal.table(page, WorkflowText.LIST);
         if (!terminal.isJson()) {
@@ -116,6 +120,7 @@ public final class WorkflowCommands extends BaseCommand {
                     @Nullable String request,
             @Option(names = "--id", description = "Its id, under which it runs only once.")
                     @Nullable String id,
+            @Mixin CarriedOption carried,
             @Mixin PayloadSource source) {
         if (!(source.jsonIfGiven(terminal, request).orElse(null) instanceof RawJson json)
                 || json.utf8()[0] != '{') {
@@ -128,6 +133,15 @@ public final class WorkflowCommands extends BaseCommand {
         }
         if (terminal.edition().has(EditionOption.KEEP_RESULTS)) {
             fields.putIfAbsent(WorkflowOptions.KEEP_RESULTS, true);
+        }
+        if (!carried.values().isEmpty()) {
+            Object given = fields.get("headers");
+            Map<String, String> headers =
+                    new LinkedHashMap<>(
+                            Fields.of(given instanceof RawJson raw ? Json.parse(raw.utf8()) : given)
+                                    .texts());
+            headers.putAll(carried.headers());
+            fields.put("headers", headers);
         }
         Row body = new Row(fields);
         Row reply =

@@ -125,6 +125,11 @@ final class WorkflowText {
                         + workflow.text("node")
                         + ", timeline "
                         + workflow.text("correlationId"));
+        Row carried = workflow.row("carried");
+        carried.fields().keySet().stream()
+                .map(Object::toString)
+                .sorted()
+                .forEach(name -> lines.add("with " + name + "=" + carried.text(name)));
         lines.addAll(stages.heading());
         addIfAny(lines, "", workflow.text("reason"));
         addIfAny(lines, "stays done: ", String.join(", ", workflow.texts("staysDone")));

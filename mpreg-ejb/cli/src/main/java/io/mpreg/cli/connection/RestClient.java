@@ -81,7 +81,16 @@ public final class RestClient {
         StringJoiner parameters =
                 new StringJoiner("&", path.contains("?") ? "&" : "?", "").setEmptyValue("");
         query.fields()
-                .forEach((name, value) -> parameters.add(name + "=" + encoded(value.toString())));
+                .forEach(
+                        (name, value) ->
+                                (value instanceof List<?> items ? items : List.of(value))
+                                        .forEach(
+                                                one ->
+                                                        parameters.add(
+                                                                name
+                                                                        + "="
+                                                                        + encoded(
+                                                                                one.toString()))));
         return path + parameters;
     }
 

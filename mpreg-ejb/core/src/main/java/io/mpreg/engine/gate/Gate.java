@@ -12,6 +12,7 @@ import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.json.Utf8;
 import io.mpreg.wire.name.NameGrammar;
+import io.mpreg.wire.trace.CarriedValues;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -235,8 +236,10 @@ public final class Gate {
                     "headers", "there are " + all.size() + "; the limit is " + MAX_HEADERS);
         }
         long characters = 0;
+        boolean carries = false;
         for (Map.Entry<String, String> header : all.entrySet()) {
             characters += header.getKey().length() + header.getValue().length();
+            carries |= header.getKey().startsWith(Headers.CARRIED);
             // Remote headers were decoded from UTF-8, which cannot hold a lone surrogate.
             if (caller.origin() != Caller.Origin.REMOTE
                     && (Utf8.hasLoneSurrogate(header.getKey())
@@ -244,6 +247,9 @@ public final class Gate {
                 throw MpregRequestException.field(
                         "headers", "'" + header.getKey() + "' has half a character");
             }
+        }
+        if (carries) {
+            CarriedValues.check(CarriedValues.in(all));
         }
         if (characters > MAX_HEADER_CHARACTERS) {
             throw MpregRequestException.field(

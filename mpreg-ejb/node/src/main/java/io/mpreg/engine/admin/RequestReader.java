@@ -19,6 +19,7 @@ import io.mpreg.wire.text.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -102,12 +103,16 @@ final class RequestReader {
             if (parameter == null) {
                 throw unknown(name, parameters.keySet());
             }
-            if (fields.containsKey(name)) {
+            String type = parameter.object("schema").text("type", "");
+            if (fields.containsKey(name) && !type.equals("array")) {
                 throw MpregRequestException.field(name, "it is given twice");
             }
-            String type = parameter.object("schema").text("type", "");
             if (parts.length == 1 && type.equals("boolean")) {
                 fields.with(name, true);
+            } else if (parts.length == 2 && !parts[1].isEmpty() && type.equals("array")) {
+                List<String> items = new ArrayList<>(Fields.of(fields).texts(name));
+                items.add(OpenApi.decode(name, parts[1]));
+                fields.with(name, items);
             } else if (parts.length == 2 && !parts[1].isEmpty()) {
                 fields.with(name, convert(name, OpenApi.decode(name, parts[1]), type));
             } else if (parameter.text("in").equals("path")

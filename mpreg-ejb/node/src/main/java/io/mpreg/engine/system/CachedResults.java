@@ -11,6 +11,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.wire.Sha256;
 import io.mpreg.wire.json.CanonicalJson;
+import io.mpreg.wire.json.Json;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -76,6 +77,10 @@ public final class CachedResults implements ResultCache {
         for (Map.Entry<String, Payload> argument : new TreeMap<>(key.kwargs()).entrySet()) {
             add(digest, argument.getKey().getBytes(StandardCharsets.UTF_8));
             add(digest, argument.getValue());
+        }
+        if (!key.carried().isEmpty()) {
+            // Its length makes it one part, and named arguments have three each.
+            add(digest, Json.write(new TreeMap<>(key.carried())));
         }
         String function = key.function();
         String start = function.length() <= MAX_NAME_LENGTH ? function : "long";

@@ -57,6 +57,7 @@ import io.mpreg.engine.queue.spi.client.SessionQueue;
 import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.form.Nothing;
+import io.mpreg.wire.queue.DeadLetterSearch;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -344,7 +345,12 @@ final class LocalQueues implements NodeQueueClient {
 
     @Override
     public RoutedReceipt sendVia(String topic, @Nullable Object payload) {
-        return sendVia(topic, QueueMessage.of(payload), shared.settings.sends().strategy());
+        return sendMessageVia(topic, QueueMessage.of(payload));
+    }
+
+    @Override
+    public RoutedReceipt sendMessageVia(String topic, QueueMessage message) {
+        return sendVia(topic, message, shared.settings.sends().strategy());
     }
 
     @Override
@@ -454,6 +460,20 @@ final class LocalQueues implements NodeQueueClient {
     @Override
     public List<DeadLetter> deadLetters(String queue, int limit) {
         return letters(queue, limit, List.of());
+    }
+
+    @Override
+    public List<DeadLetter> deadLetters(String queue, Map<String, String> carried, int limit) {
+        DeadLetterSearch search = new DeadLetterSearch(carried, limit);
+        Optional<String> cursor = Optional.empty();
+        do {
+            cursor =
+                    deadLetters(
+                            new QueuePage(queue, DeadLetterSearch.PAGE, cursor),
+                            List.of(),
+                            search::offer);
+        } while (cursor.isPresent() && !search.isComplete());
+        return search.found();
     }
 
     @Override

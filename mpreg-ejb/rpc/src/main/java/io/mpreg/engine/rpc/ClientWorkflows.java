@@ -41,10 +41,12 @@ import io.mpreg.wire.rpc.EncodedDecision;
 import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.WorkflowForms;
 import io.mpreg.wire.rpc.WorkflowPositions;
+import io.mpreg.wire.trace.CarriedValues;
 import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.RefusalKind;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -150,7 +152,17 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
                                                         report.status().state(),
                                                         0,
                                                         0,
-                                                        Optional.empty())));
+                                                        Optional.empty(),
+                                                        "")));
+    }
+
+    /* A node of 0.5.0 knows no positions. */
+    CompletableFuture<Map<String, String>> carried(String id) {
+        return positionInAnyRelease(id)
+                .thenApply(
+                        known ->
+                                CarriedValues.ofText(
+                                        known.map(WorkflowPosition::carried).orElse("")));
     }
 
     CompletableFuture<String> submitChild(RpcRequest request, UnaryOperator<StoredCall> asChild) {
@@ -199,13 +211,14 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
         return submitDecision(id, decision);
     }
 
-    CompletableFuture<DecisionTally> decideAll(WorkflowQuery query, EncodedDecision decision) {
+    CompletableFuture<DecisionTally> decideAll(
+            WorkflowQuery query, Map<String, String> carried, EncodedDecision decision) {
         if (query.kind().isEmpty()) {
             throw MpregRequestException.field(
                     "kind", "it is missing; a decision is for all workflows of one kind");
         }
         admit(decision);
-        return list(new WorkflowForms.Search(query, List.of(), true))
+        return list(new WorkflowForms.Search(query, List.of(), true, carried))
                 .thenCompose(
                         found ->
                                 new BulkDecision(
@@ -411,6 +424,9 @@ record ClientWorkflows(KeptCalls durable, @Nullable ClusterRpc cluster, ClientCo
         Permissions by = caller.permissions();
         if (by.isPage()) {
             throw by.deny(Action.CALL, "rpc.workflows", "a public page makes no durable calls");
+        }
+        if (cluster != null && !search.carried().isEmpty()) {
+            OlderKeepers.requireValues(cluster.releaseGate());
         }
         // Another node's refusal of the cursor would count as silence.
         var unused =

@@ -21,6 +21,7 @@ import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.wire.name.SegmentEscape;
 import io.mpreg.wire.rpc.TriggeredCalls;
 import io.mpreg.wire.rpc.WorkflowForms;
+import io.mpreg.wire.trace.CarriedValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -56,7 +57,14 @@ record ListedTopicCalls(QueueClient queues, Permissions reader) {
                         "",
                         call.timestamp(),
                         Optional.empty());
-        listing.add(WorkflowCursor.of(info), origin, info.state(), null, false, () -> info);
+        listing.add(
+                WorkflowCursor.of(info),
+                origin,
+                CarriedValues.text(call.headers().carried()),
+                info.state(),
+                null,
+                false,
+                () -> info);
     }
 
     /** Removes the message of a call, and returns false if that does not wait. */

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
@@ -118,6 +119,12 @@ final class NodeRpcClient implements SessionRpc {
     @Override
     public CompletionStage<Value> callAsync(String function, @Nullable Object... args) {
         return start(single(function, args), result -> result.result(SINGLE));
+    }
+
+    @Override
+    public CompletionStage<Value> callWith(
+            Headers headers, String function, @Nullable Object[] args) {
+        return start(single(function, args).headers(headers), result -> result.result(SINGLE));
     }
 
     private static RpcRequest single(String function, @Nullable Object... args) {
@@ -238,6 +245,11 @@ final class NodeRpcClient implements SessionRpc {
     }
 
     @Override
+    public CompletableFuture<Map<String, String>> carriedAsync(String requestId) {
+        return submitted().carried(requestId);
+    }
+
+    @Override
     public WorkflowPositions positions(List<String> requestIds) {
         return answer(positionsAsync(requestIds));
     }
@@ -264,7 +276,12 @@ final class NodeRpcClient implements SessionRpc {
 
     @Override
     public WorkflowOverview overview(WorkflowQuery query, StopCause... only) {
-        return search(new WorkflowForms.Search(query, List.of(only), false));
+        return search(new WorkflowForms.Search(query, List.of(only), false, Map.of()));
+    }
+
+    @Override
+    public WorkflowOverview find(WorkflowQuery query, Map<String, String> carried) {
+        return search(new WorkflowForms.Search(query, List.of(), false, carried));
     }
 
     @Override
@@ -274,7 +291,7 @@ final class NodeRpcClient implements SessionRpc {
 
     @Override
     public DecisionTally decideAll(WorkflowQuery query, Decision decision) {
-        return answer(submitted().decideAll(query, encoded(decision)));
+        return answer(submitted().decideAll(query, Map.of(), encoded(decision)));
     }
 
     private EncodedDecision encoded(Decision decision) {
@@ -293,7 +310,7 @@ final class NodeRpcClient implements SessionRpc {
 
     @Override
     public CompletableFuture<DecisionTally> decideAllAsync(WorkflowForms.ForAll request) {
-        return submitted().decideAll(request.query(), request.decision());
+        return submitted().decideAll(request.query(), request.carried(), request.decision());
     }
 
     @Override

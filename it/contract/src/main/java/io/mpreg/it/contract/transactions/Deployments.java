@@ -38,6 +38,11 @@ final class Deployments {
 
     private Deployments() {}
 
+    /** Tells the server by the name of its log, which is known before it starts. */
+    static boolean isLiberty() {
+        return System.getProperty("mpreg.test.log").endsWith("messages.log");
+    }
+
     /** Returns the probe with the server's API classes. */
     static WebArchive shared(String name, TestDatabase database, String... configuration) {
         return probe(name, database, configuration)

@@ -101,12 +101,8 @@ public class LockedRowsIT extends NodeFixture {
         south.get("joined?id=" + id);
 
         assertThat(snapshotWarnings())
-                .hasSize(isLiberty() ? 1 : 0)
+                .hasSize(Deployments.isLiberty() ? 1 : 0)
                 .allMatch(line -> line.contains("CachingDepot.count"));
-    }
-
-    private static boolean isLiberty() throws IOException {
-        return serverLog().anyMatch(line -> line.contains("CWWKE0001I"));
     }
 
     private List<String> snapshotWarnings() throws IOException {
@@ -116,7 +112,7 @@ public class LockedRowsIT extends NodeFixture {
     @Test
     void aPlainReadGetsAWarningWhereEntitiesAreCached() throws IOException {
         assertThat(serverLog().filter(line -> line.contains("does not protect the entities")))
-                .hasSize(isLiberty() ? 1 : 0)
+                .hasSize(Deployments.isLiberty() ? 1 : 0)
                 .allMatch(line -> line.contains("CachingDepot.count") && !line.contains(".Depot."));
     }
 }

@@ -70,6 +70,8 @@ public class Operations {
                         "QueueClient.sendAsync",
                                 n -> end(mpreg.queues().sendAsync(QUEUE, QueueMessage.of(n))),
                         "QueueClient.sendVia", n -> mpreg.queues().sendVia(QUEUE, n),
+                        "QueueClient.sendMessageVia",
+                                n -> mpreg.queues().sendMessageVia(QUEUE, QueueMessage.of(n)),
                         "QueueClient.sendViaAsync",
                                 n ->
                                         end(

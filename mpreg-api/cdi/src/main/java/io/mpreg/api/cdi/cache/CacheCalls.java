@@ -2,14 +2,19 @@ package io.mpreg.api.cdi.cache;
 
 import io.mpreg.api.Correlation;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.cdi.carrier.Carriers;
+import io.mpreg.api.cdi.carrier.ReceiverValues;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.CacheWork;
 import io.mpreg.api.codec.mapping.MappingRules;
 import jakarta.interceptor.InvocationContext;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,12 +51,28 @@ public final class CacheCalls {
     /** Intercepts a call of a cached method. */
     public @Nullable Object interceptCached(InvocationContext call) throws Exception {
         Optional<CachedMethod> cached = methods.cached(call.getTarget(), call.getMethod());
-        return cached.isPresent()
-                ? cachedCalls.call(
-                        cached.get(),
-                        call.getParameters(),
-                        new CachedCalls.Target(call::proceed, () -> hasRolledBack(call)))
-                : call.proceed();
+        if (cached.isEmpty()) {
+            return call.proceed();
+        }
+        Carriers carriers = node.carriers();
+        Callable<?> body = call::proceed;
+        BooleanSupplier rolledBack = () -> hasRolledBack(call);
+        if (carriers.isEmpty()) {
+            return cachedCalls.call(
+                    cached.get(), call.getParameters(), new CachedCalls.Target(body, rolledBack));
+        }
+        Map<String, String> values = carriers.capture();
+        Thread caller = Thread.currentThread();
+        // A refresh in the background must compute the result for the values of its key.
+        Callable<?> anywhere =
+                () ->
+                        caller.equals(Thread.currentThread())
+                                ? body.call()
+                                : new ReceiverValues(carriers, true).around(values, body).call();
+        return cachedCalls.call(
+                cached.get(),
+                Carriers.forKeys(call.getParameters(), values),
+                new CachedCalls.Target(anywhere, rolledBack));
     }
 
     /** Intercepts such a call within the method's transaction, which may roll back silently. */
@@ -74,7 +95,7 @@ public final class CacheCalls {
 
     /** Intercepts such a call within the method's transaction, and adds the invalidations to it. */
     public @Nullable Object joinInvalidation(InvocationContext call) throws Exception {
-        @Nullable Object[] arguments = call.getParameters();
+        @Nullable Object[] arguments = node.carriers().forKeys(call.getParameters());
         Object result = call.proceed();
         InvalidatingMethod invalidation = methods.invalidation(call.getMethod()).orElse(null);
         if (invalidation == null || !transactions.isActive(null)) {
@@ -99,7 +120,7 @@ public final class CacheCalls {
      */
     private @Nullable Object invalidateAfter(
             InvalidatingMethod invalidation, InvocationContext call) throws Exception {
-        @Nullable Object[] arguments = call.getParameters();
+        @Nullable Object[] arguments = node.carriers().forKeys(call.getParameters());
         Object result = call.proceed();
         if (call.getContextData().remove(JOINED) != null) {
             return result;

@@ -2,8 +2,11 @@ package io.mpreg.api.cdi.cache;
 
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
+import io.mpreg.api.cdi.carrier.CarrierChecks;
+import io.mpreg.api.cdi.carrier.Carriers;
 import io.mpreg.api.cdi.definition.Annotations;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.expression.KeyExpression;
 import io.mpreg.wire.name.NameGrammar;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
@@ -15,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The methods of an application that have cache annotations.
@@ -30,6 +34,12 @@ public final class CacheMethods {
 
     private final Map<Method, InvalidatingMethod> invalidations = new ConcurrentHashMap<>();
     private final DefinitionErrors problems = new DefinitionErrors();
+
+    private final CarrierChecks checks;
+
+    public CacheMethods(CarrierChecks checks) {
+        this.checks = checks;
+    }
 
     /** Collects and validates the annotated methods of a bean. */
     public void inspect(AnnotatedType<?> type) {
@@ -48,10 +58,7 @@ public final class CacheMethods {
             if (dropping != null) {
                 region(MpregInvalidate.class, method, dropping.region());
                 warnOfMistakes(MpregInvalidate.class, method, dropping.key());
-                read(
-                        MpregInvalidate.class,
-                        method,
-                        m -> invalidations.put(m, InvalidatingMethod.of(m, dropping)));
+                read(MpregInvalidate.class, method, m -> add(type, m, dropping));
             }
         }
     }
@@ -75,6 +82,33 @@ public final class CacheMethods {
         CachedMethod parsed = CachedMethod.of(bean, method, annotation);
         cached.computeIfAbsent(method, first -> new ConcurrentHashMap<>())
                 .put(bean.getJavaClass(), parsed);
+        note(
+                MpregCached.class,
+                bean,
+                method,
+                List.of(parsed.key()),
+                parsed.tags(),
+                parsed.dependsOn());
+    }
+
+    private void add(AnnotatedType<?> bean, Method method, MpregInvalidate annotation) {
+        InvalidatingMethod parsed = InvalidatingMethod.of(method, annotation);
+        invalidations.put(method, parsed);
+        note(MpregInvalidate.class, bean, method, parsed.keys(), parsed.tags(), parsed.patterns());
+    }
+
+    /** Notes the carried values in the expressions. Only keys must have the required ones. */
+    private void note(
+            Class<? extends Annotation> annotation,
+            AnnotatedType<?> bean,
+            Method method,
+            List<KeyExpression> keys,
+            List<KeyExpression> tags,
+            List<KeyExpression> others) {
+        boolean shared = Carriers.isShared(method, bean.getJavaClass());
+        keys.forEach(key -> checks.key(annotation, method, key.carried(method), !shared));
+        Stream.concat(tags.stream(), others.stream())
+                .forEach(text -> checks.key(annotation, method, text.carried(method), false));
     }
 
     private void region(Class<? extends Annotation> annotation, Method method, String name) {

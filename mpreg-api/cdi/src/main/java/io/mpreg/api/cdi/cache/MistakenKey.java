@@ -45,7 +45,9 @@ record MistakenKey(String meant, KeyExpression expression) {
 
     private static Optional<MistakenKey> parse(String text, Method method) {
         try {
-            return Optional.of(new MistakenKey(text, KeyExpression.parse(text, method)));
+            return Optional.of(KeyExpression.parse(text, method))
+                    .filter(expression -> expression.carried(method).isEmpty())
+                    .map(expression -> new MistakenKey(text, expression));
         } catch (IllegalArgumentException noSuchParameter) {
             return Optional.empty();
         }

@@ -37,6 +37,7 @@ import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.wire.queue.NeverDue;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -49,11 +50,13 @@ final class InjectedQueues implements QueueClient {
     private final NodeTracker node;
     private final Joining joining;
     private final Listeners listeners;
+    private final CapturedValues values;
 
     InjectedQueues(NodeTracker node, Joining joining, Listeners listeners) {
         this.node = node;
         this.joining = joining;
         this.listeners = listeners;
+        this.values = new CapturedValues(node.carriers());
     }
 
     private QueueClient queues() {
@@ -135,7 +138,8 @@ final class InjectedQueues implements QueueClient {
     }
 
     @Override
-    public SendReceipt send(String queue, QueueMessage message) {
+    public SendReceipt send(String queue, QueueMessage given) {
+        QueueMessage message = values.onto(given);
         // A send to an outbox may find no node that checks it.
         NeverDue.checkOwnTimes(queue, message, node.application().settings().edition());
         node.startup().sendsTo(queue);
@@ -162,7 +166,7 @@ final class InjectedQueues implements QueueClient {
                 : joining.async(
                         queue,
                         () -> send(queue, message),
-                        () -> queues().sendAsync(queue, message));
+                        () -> queues().sendAsync(queue, values.onto(message)));
     }
 
     /** Returns the queues once they have the application's declared bindings. */
@@ -174,19 +178,26 @@ final class InjectedQueues implements QueueClient {
 
     @Override
     public RoutedReceipt sendVia(String topic, @Nullable Object payload) {
-        return sendVia(
-                topic,
-                Optional.empty(),
-                payload,
-                operations ->
-                        operations
-                                .sendVia(topic, QueueMessage.of(payload), SendStrategy.FANOUT_ALL)
-                                .byDefaultStrategy(),
-                () -> queues().sendVia(topic, payload));
+        return sendMessageVia(topic, QueueMessage.of(payload));
     }
 
     @Override
-    public RoutedReceipt sendVia(String topic, QueueMessage message, SendStrategy strategy) {
+    public RoutedReceipt sendMessageVia(String topic, QueueMessage given) {
+        QueueMessage message = values.onto(given);
+        return sendVia(
+                topic,
+                message.transactions(),
+                message.payload(),
+                operations ->
+                        operations
+                                .sendVia(topic, message, SendStrategy.FANOUT_ALL)
+                                .byDefaultStrategy(),
+                () -> queues().sendMessageVia(topic, message));
+    }
+
+    @Override
+    public RoutedReceipt sendVia(String topic, QueueMessage given, SendStrategy strategy) {
+        QueueMessage message = values.onto(given);
         return sendVia(
                 topic,
                 message.transactions(),
@@ -219,7 +230,7 @@ final class InjectedQueues implements QueueClient {
                 : joining.async(
                         EarlyDeclarer.TOPICS,
                         () -> sendVia(topic, message, strategy),
-                        () -> bound(topic).sendViaAsync(topic, message, strategy));
+                        () -> bound(topic).sendViaAsync(topic, values.onto(message), strategy));
     }
 
     @Override
@@ -253,6 +264,11 @@ final class InjectedQueues implements QueueClient {
     @Override
     public List<DeadLetter> deadLetters(String queue, int limit) {
         return queues(queue).deadLetters(queue, limit);
+    }
+
+    @Override
+    public List<DeadLetter> deadLetters(String queue, Map<String, String> carried, int limit) {
+        return queues(queue).deadLetters(queue, carried, limit);
     }
 
     @Override

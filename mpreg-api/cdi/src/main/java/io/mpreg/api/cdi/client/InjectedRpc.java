@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.client;
 
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregUnavailableException;
@@ -10,6 +11,7 @@ import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.receiver.Listeners;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.edition.EditionOption;
+import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionInfo;
@@ -37,12 +39,14 @@ import io.mpreg.api.workflow.WorkflowReport;
 import io.mpreg.api.workflow.WorkflowStages;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.CallCodec;
 import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.rpc.StepTry;
 import io.mpreg.wire.rpc.WorkflowPositions;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.transaction.DeferredCall;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -56,12 +60,14 @@ final class InjectedRpc implements RpcClient, FlowHost {
     private final NodeTracker node;
     private final Joining joining;
     private final Listeners listeners;
+    private final CapturedValues values;
     private final StartsOnTheWay starts;
 
     InjectedRpc(NodeTracker node, Joining joining, Listeners listeners) {
         this.node = node;
         this.joining = joining;
         this.listeners = listeners;
+        this.values = new CapturedValues(node.carriers());
         this.starts = new StartsOnTheWay(node, joining.transactions());
     }
 
@@ -142,8 +148,20 @@ final class InjectedRpc implements RpcClient, FlowHost {
                 ? node.startup()
                         .calling(
                                 List.of(StartupHold.function(function)),
-                                () -> rpc(function).call(function, args))
-                : rpc(function).call(function, args);
+                                () -> callNow(function, args))
+                : callNow(function, args);
+    }
+
+    private Value callNow(String function, @Nullable Object[] args) {
+        if (node.carriers().addsNothing()) {
+            return rpc(function).call(function, args);
+        }
+        RpcRequest request = RpcRequest.of(Command.of(CallCodec.COMMAND, function, args));
+        return rpc(function).execute(captured(request)).result(CallCodec.COMMAND);
+    }
+
+    private RpcRequest captured(RpcRequest request) {
+        return values.onto(request, codec());
     }
 
     @Override
@@ -151,11 +169,20 @@ final class InjectedRpc implements RpcClient, FlowHost {
         if (node.startup().isRunning()) {
             node.startup().sends(StartupHold.function(function));
         }
-        return rpc(function).callAsync(function, args);
+        return node.carriers().addsNothing()
+                ? rpc(function).callAsync(function, args)
+                : callWith(Headers.NONE, function, args);
     }
 
     @Override
-    public RpcResult execute(RpcRequest request) {
+    public CompletionStage<Value> callWith(
+            Headers headers, String function, @Nullable Object[] args) {
+        return FlowHost.of(rpc(function)).callWith(node.carriers().onto(headers), function, args);
+    }
+
+    @Override
+    public RpcResult execute(RpcRequest given) {
+        RpcRequest request = captured(given);
         return node.startup().isRunning()
                 ? node.startup().calling(addresses(request), () -> rpc(request).execute(request))
                 : rpc(request).execute(request);
@@ -164,11 +191,12 @@ final class InjectedRpc implements RpcClient, FlowHost {
     @Override
     public CompletionStage<RpcResult> executeAsync(RpcRequest request) {
         noteStart(request);
-        return rpc(request).executeAsync(request);
+        return rpc(request).executeAsync(captured(request));
     }
 
     @Override
-    public String submit(RpcRequest request) {
+    public String submit(RpcRequest given) {
+        RpcRequest request = captured(given);
         noteStart(request);
         if (joining.joins(request.transactions(), request)) {
             return joining.defer(
@@ -248,7 +276,7 @@ final class InjectedRpc implements RpcClient, FlowHost {
                 : joining.async(
                         EarlyDeclarer.TOPICS,
                         () -> submit(request),
-                        () -> rpc(request).submitAsync(request));
+                        () -> rpc(request).submitAsync(captured(request)));
     }
 
     @Override
@@ -282,6 +310,11 @@ final class InjectedRpc implements RpcClient, FlowHost {
     }
 
     @Override
+    public WorkflowOverview find(WorkflowQuery query, Map<String, String> carried) {
+        return FlowHost.of(rpc()).find(query, carried);
+    }
+
+    @Override
     public boolean decide(String requestId, Decision decision) {
         return starts.ask(requestId, () -> rpc().decide(requestId, decision), done -> done);
     }
@@ -312,13 +345,13 @@ final class InjectedRpc implements RpcClient, FlowHost {
 
     @Override
     public Registration register(FunctionSpec spec, FunctionHandler handler) {
+        FunctionHandler clean = listeners.clean(handler);
         return new RegistrationHandle<>(
                 node,
                 node.register(
                         listeners.other(
                                 "function " + spec.name(),
-                                (client, id) ->
-                                        client.rpc().register(spec, listeners.clean(handler)))));
+                                (client, id) -> client.rpc().register(spec, clean))));
     }
 
     @Override

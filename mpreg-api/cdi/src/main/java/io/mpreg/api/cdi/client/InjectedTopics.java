@@ -25,11 +25,13 @@ public final class InjectedTopics implements TopicClient {
     private final NodeTracker node;
     private final Joining joining;
     private final Listeners listeners;
+    private final CapturedValues values;
 
     InjectedTopics(NodeTracker node, Joining joining, Listeners listeners) {
         this.node = node;
         this.joining = joining;
         this.listeners = listeners;
+        this.values = new CapturedValues(node.carriers());
     }
 
     private TopicClient topics() {
@@ -44,7 +46,8 @@ public final class InjectedTopics implements TopicClient {
     }
 
     @Override
-    public PublishReceipt publish(Publication publication) {
+    public PublishReceipt publish(Publication given) {
+        Publication publication = values.onto(given);
         node.startup().sends(StartupHold.TOPICS);
         return joining.joins(publication.transactions(), publication.payload())
                 ? joining.defer(
@@ -74,7 +77,7 @@ public final class InjectedTopics implements TopicClient {
                 : joining.async(
                         EarlyDeclarer.TOPICS,
                         () -> publish(publication),
-                        () -> topics(publication).publishAsync(publication));
+                        () -> topics(publication).publishAsync(values.onto(publication)));
     }
 
     @Override
@@ -82,7 +85,7 @@ public final class InjectedTopics implements TopicClient {
         if (joining.joins(publication.transactions(), publication.payload())) {
             TopicClient.super.publishUnconfirmed(publication);
         } else {
-            topics(publication).publishUnconfirmed(publication);
+            topics(publication).publishUnconfirmed(values.onto(publication));
         }
     }
 

@@ -18,7 +18,7 @@ public final class CallSite {
 
     /** Returns the application's innermost frame on this thread. */
     public static Optional<StackWalker.StackFrame> find() {
-        return StackWalker.getInstance()
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(
                         frames ->
                                 frames.filter(

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.definition;
 
+import io.mpreg.api.carrier.MpregCarrier;
 import io.mpreg.api.lock.MpregElected;
 import io.mpreg.api.lock.MpregLocked;
 import io.mpreg.api.queue.MpregAbortOn;
@@ -47,6 +48,7 @@ public final class UnseenAnnotations {
                     MpregSchedule.class,
                     MpregElected.class,
                     MpregProvider.class,
+                    MpregCarrier.class,
                     MpregLocked.class,
                     MpregTouches.class,
                     MpregExport.class,
@@ -159,11 +161,15 @@ public final class UnseenAnnotations {
                     || type.isAnnotationPresent(Vetoed.class)) {
                 return warnings;
             }
-            if (type.isAnnotationPresent(MpregProvider.class)) {
-                warnings.add(
-                        "@MpregProvider on "
-                                + name
-                                + " has no effect, because it is no bean; give it a scope, such as @ApplicationScoped");
+            for (var kind : List.of(MpregProvider.class, MpregCarrier.class)) {
+                if (type.isAnnotationPresent(kind)) {
+                    warnings.add(
+                            "@"
+                                    + kind.getSimpleName()
+                                    + " on "
+                                    + name
+                                    + " has no effect, because it is no bean; give it a scope, such as @ApplicationScoped");
+                }
             }
             for (Method method : type.getDeclaredMethods()) {
                 KINDS.stream()

@@ -12,16 +12,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A text with placeholders for method parameters and their properties, such as {@code
- * prices.{order.customer.id}}.
+ * prices.{order.customer.id}}. A carried value, as in <code>{carried.tenant}</code>, is a property
+ * of a further argument behind the method's own.
  *
  * @param parts the literals and placeholders, in order
  */
 public record KeyExpression(List<Part> parts) {
 
+    private static final String CARRIED = "carried";
     private static final String EMPTY = CacheKey.segment("");
     private static final Set<String> MISSING = Set.of(EMPTY, CacheKey.segment(null));
 
@@ -134,6 +137,14 @@ public record KeyExpression(List<Part> parts) {
 
     private static Part placeholder(String path, Method method) {
         List<String> steps = steps(path);
+        if (steps.size() == 2
+                && steps.get(0).equals(CARRIED)
+                && Stream.of(method.getParameters())
+                        .noneMatch(one -> one.getName().equals(CARRIED))) {
+            return new Placeholder(
+                    method.getParameterCount(),
+                    new ValuePath("{" + path + "}", steps.subList(1, 2)));
+        }
         int parameter = parameter(steps.get(0), method);
         ValuePath values = new ValuePath("{" + path + "}", steps.subList(1, steps.size()));
         values.check(method.getParameterTypes()[parameter]);
@@ -164,6 +175,18 @@ public record KeyExpression(List<Part> parts) {
             }
         }
         throw new IllegalArgumentException("it has no parameter '" + name + "'");
+    }
+
+    /** Returns the names of the carried values that an expression of a method uses. */
+    public List<String> carried(Method method) {
+        return parts.stream()
+                .flatMap(
+                        part ->
+                                part instanceof Placeholder at
+                                                && at.parameter() == method.getParameterCount()
+                                        ? at.path().steps().stream()
+                                        : Stream.empty())
+                .toList();
     }
 
     /** Returns the key for these arguments. Each placeholder is escaped to one segment. */

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.cdi.carrier.CarrierChecks;
 import io.mpreg.api.cdi.definition.Annotations;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.node.NodeTracker;
@@ -94,6 +95,14 @@ public final class LockedCalls {
         return problems.texts();
     }
 
+    /** Notes the carried values in the names of the locks. */
+    public void addTo(CarrierChecks checks) {
+        methods.forEach(
+                (method, locked) ->
+                        checks.key(
+                                MpregLocked.class, method, locked.name().carried(method), false));
+    }
+
     /** Returns the methods with a lock. */
     public Set<Method> methods() {
         return Set.copyOf(methods.keySet());
@@ -134,7 +143,8 @@ public final class LockedCalls {
     private @Nullable Object under(
             LockedMethod method, Method member, @Nullable Object[] arguments, Locked work)
             throws Exception {
-        LockSpec spec = method.spec(arguments, node.application().settings());
+        LockSpec spec =
+                method.spec(node.carriers().forKeys(arguments), node.application().settings());
         List<Object> ofThread = List.of(Thread.currentThread(), spec.name());
         List<Object> ofTransaction = List.of(this, spec.name());
         Grant grant =

@@ -48,7 +48,7 @@ record LockedMethod(
         } catch (IllegalArgumentException e) {
             throw MpregRequestException.field("value", String.valueOf(e.getMessage()));
         }
-        String sample = name.segments(new Object[method.getParameterCount()]);
+        String sample = name.segments(new Object[method.getParameterCount() + 1]);
         NameGrammar.checkName("value", sample);
         LockSpec terms = LockSpec.of(sample).waitFor(duration("waitFor", annotation.waitFor()));
         boolean ownTtl = !annotation.ttl().isEmpty();

@@ -16,11 +16,14 @@ import io.mpreg.client.DeliveryLeases;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.rpc.SignalIds;
 import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.trace.CarriedValues;
+import io.mpreg.wire.trace.ThreadScope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -32,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The calls for the deliveries of one take, one after another and in their order. Usually that is a
  * single call. A message runs alone if it has failed before, or if its batch has; messages of
- * different users do not share a call of a method that runs as their sender.
+ * different users do not share a call of a method that runs as their sender, nor do those with
+ * different required values.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -77,19 +81,25 @@ final class BatchRun {
             }
         }
 
-        /** Returns the user with whose other messages a delivery may share a call, if it may. */
-        private synchronized Optional<Identity> company(Delivery<?> delivery) {
+        /** Returns what the messages have with which a delivery may share a call, if it may. */
+        private synchronized Optional<Company> company(Delivery<?> delivery) {
             if (suspects.remove(delivery.messageId()) || delivery.attempt() > 1) {
                 return Optional.empty();
             }
             try {
                 return Optional.of(
-                        calls.method().guard().admit(delivery.headers(), calls.node().callers()));
+                        new Company(
+                                calls.method()
+                                        .guard()
+                                        .admit(delivery.headers(), calls.node().callers()),
+                                calls.values().ofBatch(delivery)));
             } catch (RuntimeException reportedByItsOwnCall) {
                 return Optional.empty();
             }
         }
     }
+
+    private record Company(Identity sender, Map<String, String> values) {}
 
     private record Held(Delivery<Object> delivery, DeliveryLeases.Lease lease) {
 
@@ -112,9 +122,9 @@ final class BatchRun {
     /**
      * The messages of one call.
      *
-     * @param sender empty for a message that runs alone
+     * @param company empty for a message that runs alone
      */
-    private record Part(List<Held> messages, Optional<Identity> sender) {}
+    private record Part(List<Held> messages, Optional<Company> company) {}
 
     /**
      * Leases the deliveries.
@@ -127,10 +137,10 @@ final class BatchRun {
         this.whenOver = whenOver;
         for (Delivery<Object> delivery : deliveries) {
             calls.node().host().consumerTook(terms.spec, delivery);
-            Optional<Identity> sender = terms.company(delivery);
+            Optional<Company> company = terms.company(delivery);
             Part last = parts.peekLast();
-            if (last == null || sender.isEmpty() || !sender.equals(last.sender())) {
-                last = new Part(new ArrayList<>(), sender);
+            if (last == null || company.isEmpty() || !company.equals(last.company())) {
+                last = new Part(new ArrayList<>(), company);
                 parts.add(last);
             }
             last.messages().add(hold(delivery));
@@ -223,11 +233,12 @@ final class BatchRun {
         List<Delivery<Object>> deliveries = messages.stream().map(Held::delivery).toList();
         Call call = new Call();
         Runnable cancelTimer = afterRunTime(() -> overdue(messages, call));
+        Object before = ThreadScope.carry(commonValues(deliveries));
         SignalIds.Call signals = terms.signalIds.enterBatch();
         try {
             calls.processTogether(
                             deliveries,
-                            part.sender().orElseThrow(),
+                            part.company().orElseThrow().sender(),
                             terms.list,
                             () -> handBack(messages))
                     .whenComplete(
@@ -237,8 +248,18 @@ final class BatchRun {
                             });
         } finally {
             SignalIds.leave(signals);
+            ThreadScope.leave(before);
             call.returned();
         }
+    }
+
+    /** Returns the carried values that all messages have, which the call's sends pass on. */
+    private static Map<String, String> commonValues(List<Delivery<Object>> deliveries) {
+        Map<String, String> common = CarriedValues.in(deliveries.getFirst().headers().values());
+        for (int i = 1; i < deliveries.size() && !common.isEmpty(); i++) {
+            common.entrySet().retainAll(deliveries.get(i).headers().carried().entrySet());
+        }
+        return common;
     }
 
     /* The call keeps its place, and finds its leases ended when it returns. */

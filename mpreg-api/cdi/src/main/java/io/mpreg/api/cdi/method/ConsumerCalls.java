@@ -2,10 +2,10 @@ package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.CallsInFlight;
+import io.mpreg.api.cdi.carrier.ReceiverValues;
 import io.mpreg.api.cdi.lock.BusyLocks;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.receiver.FailedDeliveries;
-import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.transaction.InboxShare;
 import io.mpreg.api.cdi.transaction.TransactedBatch;
 import io.mpreg.api.queue.Delivery;
@@ -17,6 +17,7 @@ import io.mpreg.concurrent.Futures;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
@@ -38,7 +39,8 @@ record ConsumerCalls(
         DeliveryLeases leases,
         Duration maxRunTime,
         BusyLocks locks,
-        Standby standby)
+        Standby standby,
+        ReceiverValues values)
         implements ConsumerDispatch.Method {
 
     @Override
@@ -62,11 +64,10 @@ record ConsumerCalls(
         }
         boolean later = false;
         try {
-            Callers callers = node.callers();
-            Identity sender = method.guard().admit(delivery.headers(), callers);
+            Identity sender = method.guard().admit(delivery.headers(), node.callers());
             if (method.transaction().applies()) {
-                method.guard().call(sender, callers, () -> callInTransaction(delivery, handedBack));
-            } else if (method.guard().call(sender, callers, () -> callApart(arguments(delivery)))
+                callFor(sender, delivery, () -> callInTransaction(delivery, handedBack));
+            } else if (callFor(sender, delivery, () -> callApart(arguments(delivery)))
                     instanceof CompletionStage<?> stage) {
                 later = true;
                 running.untilAbandoned(stage)
@@ -82,6 +83,18 @@ record ConsumerCalls(
                 running.leave();
             }
         }
+    }
+
+    /* A batch method sees the same values for one message as for several. */
+    private @Nullable Object callFor(Identity sender, Delivery<Object> delivery, Callable<?> work)
+            throws Exception {
+        return method.guard()
+                .call(
+                        sender,
+                        node.callers(),
+                        method.input().batch().isPresent()
+                                ? values.aroundBatch(List.of(delivery), work)
+                                : values.around(delivery, work));
     }
 
     /**
@@ -103,15 +116,14 @@ record ConsumerCalls(
         try {
             @Nullable Object[] arguments = list.arguments(batch.deliveries());
             boolean joins = method.transaction().applies();
+            Callable<?> work =
+                    () ->
+                            joins
+                                    ? callInTransaction(batch, arguments, handBack)
+                                    : callApart(arguments);
             Object result =
                     method.guard()
-                            .call(
-                                    sender,
-                                    node.callers(),
-                                    () ->
-                                            joins
-                                                    ? callInTransaction(batch, arguments, handBack)
-                                                    : callApart(arguments));
+                            .call(sender, node.callers(), values.aroundBatch(deliveries, work));
             worked =
                     result instanceof CompletionStage<?> stage
                             ? running.untilAbandoned(stage).thenApply(any -> true)

@@ -327,6 +327,7 @@ record ConsumerMethod(
                 leases,
                 maxRunTime,
                 new BusyLocks(signature.method(), application.threads()::millis),
-                new Standby(transaction::obstacle, receiver, node));
+                new Standby(transaction::obstacle, receiver, node),
+                values(invoker, node));
     }
 }

@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.cdi.bean.BeanMethod;
 import io.mpreg.api.cdi.bean.ServerInternals;
+import io.mpreg.api.cdi.carrier.ReceiverValues;
 import io.mpreg.api.edition.Edition;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.ExceptionText;
@@ -32,7 +33,8 @@ record FinalFailures(Method method, List<Class<? extends Throwable>> named) {
     }
 
     boolean includes(Throwable failure, Edition edition) {
-        return find(failure, edition.has(EditionOption.VALIDATION_ABORTS)).isPresent();
+        return ReceiverValues.isUnfit(failure)
+                || find(failure, edition.has(EditionOption.VALIDATION_ABORTS)).isPresent();
     }
 
     /**

@@ -9,6 +9,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.Value;
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.CallsInFlight;
+import io.mpreg.api.cdi.carrier.ReceiverValues;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.outbox.DatabaseCall;
 import io.mpreg.api.cdi.startup.HeldCall;
@@ -35,6 +36,7 @@ import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallRefusal;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.DeferringHandler;
+import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.ReportedFailure;
 import io.mpreg.wire.rpc.StepHandler;
 import io.mpreg.wire.rpc.StepTry;
@@ -69,6 +71,7 @@ final class FunctionCalls {
     private final boolean retries;
     private final Edition edition;
     private final StepCalls steps;
+    private final ReceiverValues values;
 
     /** The exception that the node gets in place of a failure; null for the failure itself. */
     private interface Report {
@@ -89,6 +92,7 @@ final class FunctionCalls {
         this.receiver = receiver;
         this.arguments = new ArgumentBinder(name, method.signature());
         this.steps = new StepCalls(method, running, node.application());
+        this.values = method.values(invoker, node);
         this.edition = node.application().settings().edition();
         this.rule =
                 new FailureRule(
@@ -202,18 +206,23 @@ final class FunctionCalls {
             throws Exception {
         Callable<?> work =
                 () -> steps.run(context, terms, () -> arguments.bind(context), () -> call(context));
-        return method.guard().call(caller, node.callers(), () -> invoker.inContext(work));
+        return callFor(caller, context, () -> invoker.inContext(work));
     }
 
     private @Nullable Object call(RpcContext context, Identity caller) throws Exception {
-        return method.guard().call(caller, node.callers(), () -> call(context));
+        return callFor(caller, context, () -> call(context));
+    }
+
+    private @Nullable Object callFor(Identity caller, RpcContext context, Callable<?> work)
+            throws Exception {
+        return method.guard().call(caller, node.callers(), values.around(context, work));
     }
 
     /** Calls the method, and waits for a future that it returns unless that is a stage. */
     private @Nullable Object call(RpcContext context) throws Exception {
-        @Nullable Object[] values;
+        @Nullable Object[] bound;
         try {
-            values = arguments.bind(context);
+            bound = arguments.bind(context);
         } catch (MpregException e) {
             if (passesOver(context, e)) {
                 return null;
@@ -221,7 +230,7 @@ final class FunctionCalls {
             throw e;
         }
         try {
-            Object result = invoker.call(values);
+            Object result = invoker.call(bound);
             return result instanceof Future<?> future && !(result instanceof CompletionStage)
                     ? running.valueOf(future)
                     : result;
@@ -256,7 +265,10 @@ final class FunctionCalls {
         AtomicReference<@Nullable Object> left = new AtomicReference<>();
         Callable<Boolean> body =
                 () -> {
-                    Object value = running.awaited(call(context, caller));
+                    Object value =
+                            running.awaited(
+                                    method.guard()
+                                            .call(caller, node.callers(), () -> call(context)));
                     left.set(value == null || publishAtCommit(context, value) ? null : value);
                     return true;
                 };
@@ -269,7 +281,7 @@ final class FunctionCalls {
             if (running.isStopping()) {
                 throw stopping();
             }
-            invoker.inContext(
+            Callable<?> work =
                     () ->
                             transaction.run(
                                     name,
@@ -277,7 +289,8 @@ final class FunctionCalls {
                                     context.headers(),
                                     node.application().settings().maxRunTime(),
                                     cause -> refuse(context, cause),
-                                    body));
+                                    body);
+            invoker.inContext(values.around(context, work));
         }
         return left.get();
     }
@@ -333,6 +346,11 @@ final class FunctionCalls {
         if (CallRefusal.is(cause) || CallDenial.is(cause)) {
             return null;
         }
+        if (ReceiverValues.isUnfit(cause)) {
+            // A refusal would undo the workflow, whose compensations lack the value too.
+            receiver.failed(cause);
+            return notRun(cause);
+        }
         if (cause instanceof ReportedFailure) {
             receiver.worked();
             return null;
@@ -369,6 +387,13 @@ final class FunctionCalls {
         Throwable cause = Futures.unwrap(failure);
         if (running.isStopping() && !CallDenial.is(failure)) {
             return lost("has stopped during the call", failure);
+        }
+        if (message.isPresent() && ReceiverValues.isUnfit(cause)) {
+            receiver.failed(cause);
+            FunctionFailure fault = ThrownFailures.of(cause);
+            return new ReportedFailure(
+                    new FunctionFailure(
+                            FunctionFailure.Kind.REFUSAL, fault.message(), fault.types()));
         }
         if (message.isPresent() && running.isStarting() && !CallDenial.is(failure)) {
             return lost("is still starting", failure);

@@ -1,10 +1,12 @@
 package io.mpreg.api.cdi.method;
 
+import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.BeanMethod;
 import io.mpreg.api.cdi.bean.CallsInFlight;
+import io.mpreg.api.cdi.carrier.Carriers;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.lock.LockedCalls;
@@ -25,6 +27,7 @@ import io.mpreg.client.Receiver;
 import io.mpreg.wire.DurationText;
 import io.mpreg.wire.name.TopicGrammar;
 import io.mpreg.wire.name.Version;
+import io.mpreg.wire.trace.CarriedValues;
 import jakarta.enterprise.inject.spi.Bean;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -161,7 +164,7 @@ record FunctionMethod(
     public TrackedRegistration<Registration> tracked(
             BeanInvoker invoker, CallsInFlight running, NodeTracker node, Receiver receiver) {
         receiver.maxRunTime(node.application().settings().maxRunTime());
-        FunctionSpec spec = spec(node.application().settings().dev());
+        FunctionSpec spec = spec();
         FunctionHandler calls = new FunctionCalls(this, invoker, running, node, receiver).handler();
         return new TrackedRegistration<>(
                 "function "
@@ -171,7 +174,7 @@ record FunctionMethod(
                 (client, id) -> {
                     // The node publishes the results by itself.
                     spec.publishTo().ifPresent(node.prerequisites()::tryForTopic);
-                    return client.rpc().register(spec, calls);
+                    return client.rpc().register(cacheable(spec, client, node), calls);
                 });
     }
 
@@ -183,7 +186,7 @@ record FunctionMethod(
         return annotation.publishTo().isEmpty() ? spec : spec.publishTo(annotation.publishTo());
     }
 
-    private FunctionSpec spec(boolean dev) {
+    private FunctionSpec spec() {
         FunctionSpec spec =
                 withTopics()
                         .version(annotation.version())
@@ -197,15 +200,40 @@ record FunctionMethod(
         for (MethodSignature.PayloadParameter parameter : signature.payloads()) {
             spec = spec.parameter(parameter.name(), parameter.type().getTypeName());
         }
+        return spec;
+    }
+
+    private FunctionSpec cacheable(FunctionSpec spec, MpregClient client, NodeTracker node) {
         Optional<Duration> kept = DurationText.parse(annotation.cacheFor());
-        if (kept.isPresent() && guard.allowed().isPresent()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "cacheFor of {0} is refused: the node would give cached results to callers"
-                            + " without its roles. Restrict the function by a rule instead",
-                    guard.name());
+        if (kept.isEmpty()) {
             return spec;
         }
-        return kept.isPresent() && !dev ? spec.cacheable(kept.get(), annotation.cacheTags()) : spec;
+        Optional<String> leak = leakOfCache(client, node.carriers());
+        if (leak.isPresent()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "cacheFor of {0} is refused: the node would give cached results to {1}",
+                    guard.annotated() ? guard.name() : DefinitionErrors.name(signature.method()),
+                    leak.get());
+            return spec;
+        }
+        return node.application().settings().dev()
+                ? spec
+                : spec.cacheable(kept.get(), annotation.cacheTags());
+    }
+
+    private Optional<String> leakOfCache(MpregClient client, Carriers carriers) {
+        if (guard.allowed().isPresent()) {
+            return Optional.of(
+                    "callers without its roles. Restrict the function by a rule instead");
+        }
+        if (carriers.isEmpty() || isShared()) {
+            return Optional.empty();
+        }
+        if (carriers.checksSenders()) {
+            return Optional.of("callers whom a carrier does not accept. Use @MpregCached instead");
+        }
+        return Optional.of("callers with other carried values. Upgrade the node")
+                .filter(any -> !CarriedValues.areKnownTo(client.node().version()));
     }
 }

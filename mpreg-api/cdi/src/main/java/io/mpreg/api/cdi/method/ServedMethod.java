@@ -2,6 +2,8 @@ package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.CallsInFlight;
+import io.mpreg.api.cdi.carrier.Carriers;
+import io.mpreg.api.cdi.carrier.ReceiverValues;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.Prerequisite;
@@ -23,6 +25,17 @@ interface ServedMethod {
     MethodGuard guard();
 
     MethodRole role();
+
+    /** Returns whether it runs without the required carried values too. A schedule has none. */
+    default boolean isShared() {
+        return role() == MethodRole.SCHEDULE
+                || Carriers.isShared(signature().method(), bean().getBeanClass());
+    }
+
+    /** Returns the carried values around its calls. */
+    default ReceiverValues values(BeanInvoker invoker, NodeTracker node) {
+        return new ReceiverValues(node.carriers(), invoker::inContext, isShared());
+    }
 
     /** Returns the transaction that MPREG may begin around its calls. */
     default Optional<ConsumerTransaction> around() {

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.method;
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.BeanMethod;
 import io.mpreg.api.cdi.bean.StartGate;
+import io.mpreg.api.cdi.carrier.CarrierChecks;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.lock.LeaderMethods;
 import io.mpreg.api.cdi.lock.LockedCalls;
@@ -14,6 +15,7 @@ import io.mpreg.api.cdi.payload.Cases;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
+import io.mpreg.api.cdi.transaction.Demarcation;
 import io.mpreg.api.codec.mapping.MappingRules;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.spi.StartupHold;
@@ -26,6 +28,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.ObserverMethod;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -49,6 +52,7 @@ public final class ServedMethods {
     private final ObservedCalls observed;
     private final LockedCalls locked;
     private final List<ServedMethod> found = new ArrayList<>();
+    private final Set<Method> asynchronous = new HashSet<>();
     private final List<TopicObserver> observers = new ArrayList<>();
     private final DefinitionErrors problems = new DefinitionErrors();
     private final DefinitionErrors mistakes = new DefinitionErrors();
@@ -79,11 +83,17 @@ public final class ServedMethods {
                         .toList();
         leaders.inspect(methods, problems);
         for (BeanMethod one : methods) {
+            int before = found.size();
             FunctionMethod.of(one, transactions, locked, problems).ifPresent(found::add);
             DeclaredSelector.check(one, problems, mistakes);
             SubscriberMethod.of(one, transactions, observed, problems).ifPresent(found::add);
             ConsumerMethod.of(one, queues, transactions, observed, problems).ifPresent(found::add);
             schedules.inspect(one, problems);
+            if (found.size() > before
+                    && (Demarcation.leavesThread(type, one.annotated())
+                            || Demarcation.isAdmittedLater(type, one.annotated()))) {
+                asynchronous.add(one.method());
+            }
         }
     }
 
@@ -108,6 +118,13 @@ public final class ServedMethods {
     /** Returns the definition errors. */
     public List<String> problems() {
         return problems.texts();
+    }
+
+    /** Notes the receivers that carried values would not reach. */
+    public void addTo(CarrierChecks checks) {
+        found.stream()
+                .filter(one -> asynchronous.contains(one.signature().method()) && !one.isShared())
+                .forEach(one -> checks.asynchronous(one.signature().method()));
     }
 
     /** Returns the mistakes that only some editions refuse. */

@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.method;
 import io.mpreg.api.Message;
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.CallsInFlight;
+import io.mpreg.api.cdi.carrier.ReceiverValues;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.receiver.SubscriberCalls;
@@ -28,7 +29,8 @@ record SubscriberListener(
         CallsInFlight running,
         NodeTracker node,
         SubscriberCalls calls,
-        SubscriberSeat seat)
+        SubscriberSeat seat,
+        ReceiverValues values)
         implements KeptListener<Object> {
 
     @Override
@@ -66,7 +68,10 @@ record SubscriberListener(
                     invoker.hold().await();
                     Callers callers = node.callers();
                     return method.guard()
-                            .call(method.guard().admit(message.headers(), callers), callers, call);
+                            .call(
+                                    method.guard().admit(message.headers(), callers),
+                                    callers,
+                                    values.around(message, call));
                 });
     }
 

@@ -165,7 +165,8 @@ record SubscriberMethod(
                         running,
                         node,
                         new SubscriberCalls(spec, signature.method(), receiver, running, node),
-                        seat);
+                        seat,
+                        values(invoker, node));
         MethodSignature.PayloadParameter payload = signature.payloads().get(0);
         return seat.of(
                 new TrackedRegistration<>(

@@ -3,6 +3,8 @@ package io.mpreg.api.cdi.method;
 import io.mpreg.api.Message;
 import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.bean.RequestScope;
+import io.mpreg.api.cdi.carrier.Carriers;
+import io.mpreg.api.cdi.carrier.ReceiverValues;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
@@ -74,16 +76,24 @@ record TopicObserver(
             RequestScope requests, CallsInFlight running, NodeTracker node, Receiver receiver) {
         SubscriptionSpec spec = SubscriptionSpec.of(annotation.value());
         SubscriberCalls calls = new SubscriberCalls(spec, method, receiver, running, node);
+        ReceiverValues values =
+                new ReceiverValues(
+                        node.carriers(),
+                        requests::call,
+                        Carriers.isShared(method, observer.getBeanClass()));
         MessageListener<Object> listener =
                 message ->
-                        calls.deliver(message.id(), () -> call(message, requests, node.callers()));
+                        calls.deliver(
+                                message.id(),
+                                () -> call(message, requests, values, node.callers()));
         return new TrackedRegistration<>(
                 "observer " + StartLine.shortName(name) + " of " + annotation.value(),
                 (client, id) ->
                         client.topics().subscribe(id.map(spec::id).orElse(spec), type, listener));
     }
 
-    private @Nullable Object call(Message<Object> message, RequestScope requests, Callers callers)
+    private @Nullable Object call(
+            Message<Object> message, RequestScope requests, ReceiverValues values, Callers callers)
             throws Exception {
         requests.hold().await();
         Identity sender = guard.admit(message.headers(), callers);
@@ -92,7 +102,7 @@ record TopicObserver(
                     observer.notify(new TopicEvent(event(message), this));
                     return null;
                 };
-        return guard.call(sender, callers, () -> requests.call(notify));
+        return guard.call(sender, callers, values.around(message, () -> requests.call(notify)));
     }
 
     private @Nullable Object event(Message<Object> message) {

@@ -5,6 +5,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
+import io.mpreg.api.cdi.carrier.Carriers;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.startup.StartupCode;
@@ -57,6 +58,7 @@ public final class NodeTracker implements AutoCloseable {
             new UnstartedFlows((delay, report) -> application().threads().after(delay, report));
     private final EarlyStart early = new EarlyStart(this);
     private final StartupCode startup = new StartupCode(Clock.systemUTC());
+    private final Carriers carriers = new Carriers();
     private volatile boolean closed;
     private volatile @Nullable Application application;
     private @Nullable NodeLocator locator;
@@ -183,6 +185,10 @@ public final class NodeTracker implements AutoCloseable {
 
     public UnstartedFlows flows() {
         return flows;
+    }
+
+    public Carriers carriers() {
+        return carriers;
     }
 
     public StartupCode startup() {

@@ -2,6 +2,8 @@ package io.mpreg.api.cdi.receiver;
 
 import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.bean.CallsInFlight;
+import io.mpreg.api.cdi.carrier.Carriers;
+import io.mpreg.api.cdi.carrier.ReceiverValues;
 import io.mpreg.api.cdi.definition.CallSite;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
@@ -19,6 +21,7 @@ import io.mpreg.client.Receiver;
 import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -79,18 +82,25 @@ public final class Listeners {
                                         "the messages of queue '" + spec.queue() + "'"),
                         running,
                         node.application().threads(),
-                        any -> false);
+                        ReceiverValues::isUnfit);
+        ReceiverValues values = values(receiver);
         receiver.maxRunTime(node.application().settings().maxRunTime());
         return delivery -> {
             receiver.callBegins();
             try {
-                transactions.callClean(
+                Callable<?> call =
                         () -> {
                             listener.onDelivery(delivery);
                             return null;
-                        });
+                        };
+                transactions.callClean(values.around(delivery, call));
                 receiver.worked();
             } catch (Exception e) {
+                if (ReceiverValues.isRefusal(e)) {
+                    // The listener has not run, and so cannot settle it.
+                    failed.settle(delivery, e);
+                    return;
+                }
                 if (spec.autoAck()) {
                     receiver.failed(e);
                     throw e;
@@ -114,28 +124,47 @@ public final class Listeners {
                     MessageListener<T> watched =
                             watched(
                                     listener,
-                                    new SubscriberCalls(spec, null, receiver, running, node));
+                                    new SubscriberCalls(spec, null, receiver, running, node),
+                                    values(receiver));
                     return (client, id) ->
                             client.topics().subscribe(id.map(spec::id).orElse(spec), type, watched);
                 });
     }
 
-    private <T> MessageListener<T> watched(MessageListener<T> listener, SubscriberCalls calls) {
-        return message ->
-                calls.deliver(
-                        message.id(),
-                        () ->
-                                transactions.callClean(
-                                        () -> {
-                                            listener.onMessage(message);
-                                            return null;
-                                        }));
+    private <T> MessageListener<T> watched(
+            MessageListener<T> listener, SubscriberCalls calls, ReceiverValues values) {
+        return message -> {
+            Callable<?> call =
+                    () -> {
+                        listener.onMessage(message);
+                        return null;
+                    };
+            calls.deliver(message.id(), () -> transactions.callClean(values.around(message, call)));
+        };
+    }
+
+    /* A channel's method runs on another thread than its listener. */
+    private ReceiverValues values(Receiver receiver) {
+        return receiver.name().startsWith(CONNECTOR) ? ReceiverValues.NONE : values();
+    }
+
+    /** A listener is shared if the class that registers it is. */
+    private ReceiverValues values() {
+        if (node.carriers().isEmpty()) {
+            return ReceiverValues.NONE;
+        }
+        return new ReceiverValues(
+                node.carriers(),
+                CallSite.find()
+                        .filter(frame -> Carriers.isShared(null, frame.getDeclaringClass()))
+                        .isPresent());
     }
 
     /** Returns a function's handler whose calls leave their thread clean. */
     public FunctionHandler clean(FunctionHandler handler) {
         Objects.requireNonNull(handler, "handler");
-        return call -> transactions.callClean(() -> handler.invoke(call));
+        ReceiverValues values = values();
+        return call -> transactions.callClean(values.around(call, () -> handler.invoke(call)));
     }
 
     /**

@@ -89,14 +89,16 @@ final class MessageResource {
         return id.isEmpty() ? Set.of() : Set.of(Ulid.isValid(id) ? Ulid.parse(id) : new Ulid(0, 0));
     }
 
-    /** The parameter {@code filter} on the contents of messages, and the bytes that it has read. */
+    /** The conditions on the contents of messages, and the bytes that they have read. */
     private static final class Search {
         private final Predicate<String> filter;
         private final boolean takesAll;
+        private final Map<String, String> values;
         private long bytes;
 
         Search(Inquiry in) {
             filter = Paging.filter(in);
+            values = WantedValues.of(in);
             takesAll = in.text("filter").isBlank();
         }
 
@@ -106,6 +108,10 @@ final class MessageResource {
 
         boolean finds(Ulid id, MessageContent content, String... notes) {
             bytes += content.size();
+            if (!values.isEmpty()
+                    && !content.headers().carried().entrySet().containsAll(values.entrySet())) {
+                return false;
+            }
             return takesAll
                     || filter.test(
                             id
@@ -183,7 +189,7 @@ final class MessageResource {
 
     /** Lists dead letters, with a filter that looks at their causes alone. */
     static Row dead(Inquiry in) {
-        return dead(in, new Search(in.about(Map.of())), Paging.filter(in));
+        return dead(in, new Search(in.with("filter", "")), Paging.filter(in));
     }
 
     private static Row dead(Inquiry in, Search search, Predicate<String> inCause) {

@@ -77,9 +77,12 @@ final class MessageSearch {
 
     /** Returns a page of the matches in the queues that the caller may browse. */
     Row search(Inquiry in) {
-        if (in.text("filter").isBlank() && in.text("messageId").isEmpty()) {
+        if (in.text("filter").isBlank()
+                && in.text("messageId").isEmpty()
+                && WantedValues.of(in).isEmpty()) {
             throw MpregRequestException.field("filter", "give it or messageId");
         }
+        WantedValues.requireHeeded(in);
         Place from = Place.of(in.text("cursor"));
         int limit = Paging.limit(in, Paging.SIZE);
         Predicate<String> named = Paging.filter(in.about(Map.of("filter", in.text("queues"))));
@@ -139,7 +142,12 @@ final class MessageSearch {
             Row query =
                     new Row()
                             .withFrom(
-                                    in.given().fields(), "queue", "filter", "messageId", "payload")
+                                    in.given().fields(),
+                                    "queue",
+                                    "filter",
+                                    "messageId",
+                                    "payload",
+                                    WantedValues.PARAMETER)
                             .with("state", ORDER.get(state).word())
                             .with("limit", limit - items.size())
                             .with(

@@ -103,7 +103,7 @@ public final class Routes {
         TaskResource tasks = new TaskResource(platform);
         table.add("POST /queues/{queue}/messages", MessageResource::send);
         table.add("DELETE /queues/{queue}/messages", MessageResource::purge);
-        addAtQueue("GET /queues/{queue}/messages", MessageResource::list);
+        addSearchAtQueue("GET /queues/{queue}/messages", MessageResource::list);
         addAtQueue("POST /queues/{queue}/messages/move", tasks::move);
         RepairResource.addTo(table, steps, QueueResource::holder);
         table.add(
@@ -114,7 +114,7 @@ public final class Routes {
                                 MessageResource::list,
                                 platform.clock())
                         ::search);
-        addAtQueue("GET /queues/{queue}/dead-letters", MessageResource::dead);
+        addSearchAtQueue("GET /queues/{queue}/dead-letters", MessageResource::dead);
         addAtQueue("GET /queues/{queue}/dead-letters/causes", MessageResource::causes);
         addAtQueue("POST /queues/{queue}/dead-letters/redrive", in -> tasks.start(in, "redrive"));
         addAtQueue("POST /queues/{queue}/dead-letters/move", in -> tasks.start(in, "move"));
@@ -239,5 +239,15 @@ public final class Routes {
 
     private void addAtQueue(String route, Function<Inquiry, Row> handler) {
         table.addAt(route, QueueResource::holder, handler);
+    }
+
+    private void addSearchAtQueue(String route, Function<Inquiry, Row> handler) {
+        table.addAt(
+                route,
+                in -> {
+                    WantedValues.requireHeeded(in);
+                    return QueueResource.holder(in);
+                },
+                handler);
     }
 }

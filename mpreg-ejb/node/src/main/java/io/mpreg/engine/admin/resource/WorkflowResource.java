@@ -42,6 +42,8 @@ final class WorkflowResource {
     static Row list(Inquiry in) {
         Row query = fields(in).with("limit", (long) Paging.limit(in, Paging.SIZE));
         query.computeIfPresent("state", (name, state) -> state.toString().toUpperCase(Locale.ROOT));
+        query.remove(WantedValues.PARAMETER);
+        query.with("carried", WantedValues.of(in));
         in.given()
                 .choice("cause", StopCause.class)
                 .ifPresent(cause -> query.with("causes", List.of(cause.name())));
@@ -81,6 +83,7 @@ final class WorkflowResource {
     static Row get(Inquiry in) {
         WorkflowReport report = report(in);
         WorkflowStatus status = report.status();
+        Map<String, String> carried = in.await(rpc(in).carriedAsync(in.text(ID)));
         // A status has the user's name, and permissions compare the stored name of an owner.
         String user = status.info().owner();
         String owner = user.equals(in.caller().principal()) ? in.caller().owner() : user;
@@ -102,6 +105,7 @@ final class WorkflowResource {
                                 in.given().flag("payload")
                                         ? report
                                         : report.withoutArguments(false)))
+                .with("carried", Optional.of(carried).filter(values -> !values.isEmpty()))
                 .with("stages", stages(in, status).map(WorkflowForms.STAGES_FORM::json))
                 .with("may", steerable ? List.of(Action.CANCEL.word()) : List.of());
     }

@@ -32,6 +32,8 @@ import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.topic.KeptListener;
 import io.mpreg.wire.topic.ListenerStop;
 import io.mpreg.wire.topic.Rejection;
+import io.mpreg.wire.trace.CarriedValues;
+import io.mpreg.wire.trace.ThreadScope;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
 import java.time.Instant;
@@ -288,7 +290,10 @@ public final class ListenerAdapter {
                 if (message.headers().values().containsKey(Headers.TRACE_PARENT)) {
                     deliverTraced(message, batch.isReplayed(done), deliveries);
                 } else {
-                    Correlation.enter(ExchangeEvents.correlation(message));
+                    Correlation.enter(
+                            ThreadScope.carrying(
+                                    ExchangeEvents.correlation(message),
+                                    CarriedValues.in(message.headers().values())));
                     deliver(message, batch.isReplayed(done), deliveries);
                 }
                 if (stopped) {
@@ -349,11 +354,9 @@ public final class ListenerAdapter {
                         message.headers(),
                         message.correlationId());
         Object correlation = ExchangeEvents.correlation(message);
+        Object scope = TraceScope.ofMessage(correlation, message.headers());
         Object before =
-                Correlation.enter(
-                        span == null
-                                ? TraceScope.ofMessage(correlation, message.headers())
-                                : TraceScope.of(correlation, span.context()));
+                Correlation.enter(span == null ? scope : TraceScope.of(scope, span.context()));
         try {
             boolean handled = deliver(message, replayed, deliveries);
             if (span != null) {

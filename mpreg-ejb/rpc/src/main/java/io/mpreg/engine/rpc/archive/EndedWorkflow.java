@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param keepsResult whether its result must last as long
  * @param signals a {@link #signal} for each that it has taken in its last round, and the marks of
  *     earlier ones
+ * @param carried the text of its carried values. The archive, which is not listed, has them only in
+ *     the record of a result
  */
 public record EndedWorkflow(
         String id,
@@ -27,7 +29,8 @@ public record EndedWorkflow(
         long since,
         long endedAt,
         boolean keepsResult,
-        List<String> signals) {
+        List<String> signals,
+        String carried) {
     /** Returns the text for a signal with a name and an id. */
     public static String signal(String name, String signalId) {
         return name + " " + signalId;
@@ -66,6 +69,7 @@ public record EndedWorkflow(
                 in.fixed(),
                 in.fixed() + shift,
                 in.flag(),
-                in.list(BinaryReader::text));
+                in.list(BinaryReader::text),
+                "");
     }
 }

@@ -322,6 +322,7 @@ public sealed interface Fact {
      * @param keepResult whether the result lasts as long as the id
      * @param stages present if it has had a planning step, a parent or children
      * @param signals the marks of the latest signals of its earlier rounds
+     * @param carried the {@linkplain StoredCall#carried text} of its carried values
      */
     record End(
             long at,
@@ -337,7 +338,8 @@ public sealed interface Fact {
             boolean keepResult,
             Optional<String> kind,
             Optional<WorkflowStages> stages,
-            List<String> signals)
+            List<String> signals,
+            String carried)
             implements Fact {
 
         /**
@@ -363,7 +365,8 @@ public sealed interface Fact {
                     keepResult,
                     kind,
                     stages,
-                    signals);
+                    signals,
+                    carried);
         }
     }
 

@@ -73,7 +73,10 @@ public record FactRecord(
                     new Kind<>(
                             "end",
                             Fact.End.class,
-                            Form.builder(Fact.End.class).omitPreset("signals").build()));
+                            Form.builder(Fact.End.class)
+                                    .preset("carried", "")
+                                    .omitPreset("signals", "carried")
+                                    .build()));
 
     /** Creates a record with which no step starts. */
     public FactRecord(String requestId, long since, Fact fact, Payload value) {

@@ -88,7 +88,8 @@ public final class ResultComposer {
                                 stored.keepsResult(),
                                 stored.request().kind(),
                                 stages,
-                                history.round.past().signals());
+                                history.round.past().signals(),
+                                stored.carried());
         // The details of the steps give way before any value.
         Composed composed = compose(endOf.apply(steps), limit);
         for (long room = limit;

@@ -21,6 +21,7 @@ import io.mpreg.wire.rpc.CallReader;
 import io.mpreg.wire.rpc.CallWriter;
 import io.mpreg.wire.rpc.FlowFields;
 import io.mpreg.wire.rpc.WorkflowOptions;
+import io.mpreg.wire.trace.CarriedValues;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -276,6 +277,11 @@ public record StoredCall(
 
     public Origin origin() {
         return new Origin(caller.owner(), functions(), request.kind().orElse(""));
+    }
+
+    /** Returns the {@linkplain CarriedValues#text text} of its carried values. */
+    public String carried() {
+        return CarriedValues.text(CarriedValues.in(request.headers().values()));
     }
 
     public String requestId() {

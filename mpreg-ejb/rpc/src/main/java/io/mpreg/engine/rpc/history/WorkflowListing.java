@@ -9,6 +9,7 @@ import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.wire.rpc.WorkflowForms;
+import io.mpreg.wire.trace.CarriedValues;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -30,6 +31,7 @@ public final class WorkflowListing {
     private final WorkflowQuery query;
     private final Map<String, Long> kinds = new HashMap<>();
     private final Permissions reader;
+    private final String[] wanted;
     private final @Nullable WorkflowCursor after;
     private final Map<Origin, Boolean> seen = new HashMap<>();
     private final Map<WorkflowState, Long> counts = new EnumMap<>(WorkflowState.class);
@@ -42,17 +44,23 @@ public final class WorkflowListing {
         this.search = search;
         this.query = search.query();
         this.reader = reader;
+        this.wanted =
+                search.carried().entrySet().stream()
+                        .map(one -> CarriedValues.line(one.getKey(), one.getValue()))
+                        .toArray(String[]::new);
         this.after = query.after().map(WorkflowCursor::parse).orElse(null);
     }
 
     public void add(
             WorkflowCursor place,
             Origin origin,
+            String carried,
             WorkflowState state,
             @Nullable StopCause cause,
             boolean needsOperator,
             Supplier<WorkflowInfo> info) {
-        if (!seen.computeIfAbsent(origin, first -> first.isSeenBy(reader))) {
+        if (!hasWantedValues(carried)
+                || !seen.computeIfAbsent(origin, first -> first.isSeenBy(reader))) {
             return;
         }
         if (!origin.kind().isEmpty()
@@ -78,6 +86,15 @@ public final class WorkflowListing {
                 more = true;
             }
         }
+    }
+
+    private boolean hasWantedValues(String carried) {
+        for (String line : wanted) {
+            if (!carried.contains(line)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     public WorkflowOverview page() {

@@ -97,6 +97,7 @@ public record FunctionDescriptor(FunctionSpec spec, String functionId, Version v
                 name(),
                 version.major() + "-" + version.minor() + "-" + version.patch(),
                 invocation.args(),
-                invocation.kwargs());
+                invocation.kwargs(),
+                invocation.headers().carried());
     }
 }

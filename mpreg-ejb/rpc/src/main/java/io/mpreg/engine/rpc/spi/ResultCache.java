@@ -35,8 +35,14 @@ public interface ResultCache {
      * @param version the normalized version
      * @param args the positional arguments
      * @param kwargs the named arguments
+     * @param carried the carried values of the call, so that no tenant gets another's result
      */
-    record Key(String function, String version, List<Payload> args, Map<String, Payload> kwargs) {
+    record Key(
+            String function,
+            String version,
+            List<Payload> args,
+            Map<String, Payload> kwargs,
+            Map<String, String> carried) {
         public Key {
             args = List.copyOf(args);
             kwargs = Map.copyOf(kwargs);

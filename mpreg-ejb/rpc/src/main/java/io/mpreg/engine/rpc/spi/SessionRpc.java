@@ -18,6 +18,7 @@ import io.mpreg.wire.rpc.ArrivedRequests;
 import io.mpreg.wire.rpc.WorkflowForms;
 import io.mpreg.wire.rpc.WorkflowPositions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -83,6 +84,9 @@ public interface SessionRpc extends RpcClient, ArrivedRequests, FlowHost {
 
     /** Returns a page of workflows. It blocks. */
     WorkflowOverview search(WorkflowForms.Search search);
+
+    /** Yields the carried values of a workflow; none if it is unknown. */
+    CompletableFuture<Map<String, String>> carriedAsync(String requestId);
 
     /** Yields what {@link #decide} returns. It may read storage. */
     CompletableFuture<Boolean> decideAsync(WorkflowForms.ForOne request);

@@ -43,6 +43,11 @@ public final class OlderKeepers {
         gate.require(ReleaseLevel.V0_6, "a workflow with stages, children or either");
     }
 
+    /** Refuses for the time being a search by values, for which such a node would list all. */
+    public static void requireValues(ReleaseGate gate) {
+        gate.require(ReleaseLevel.V0_6, "a search by carried values");
+    }
+
     /** Returns whether the cluster may have such a node, which knows no question of 0.6.0. */
     public static boolean mayExist(ReleaseGate gate) {
         return !gate.hasReached(ReleaseLevel.V0_6);

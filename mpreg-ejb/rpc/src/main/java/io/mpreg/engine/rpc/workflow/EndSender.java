@@ -15,6 +15,7 @@ import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.time.MessageSeries;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.name.NameGrammar;
+import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.EndIds;
 import io.mpreg.wire.transaction.RepeatIds;
 import java.security.SecureRandom;
@@ -102,7 +103,7 @@ public final class EndSender {
     /** Sends a result. It may be repeated, by any node and at any later time. */
     CompletionStage<?> send(StoredCall call, Ulid id, WorkflowState state, Payload result) {
         EndTarget target = call.request().onEnd().orElseThrow();
-        Headers headers =
+        Headers own =
                 new Headers(
                         Map.of(
                                 EndTarget.REQUEST,
@@ -113,6 +114,8 @@ public final class EndSender {
                                 EndIds.header(id, call.requestId(), call.run(), state),
                                 Headers.CORRELATION_ID,
                                 call.correlationId()));
+        // The end is no further hop of the chain that has started the workflow.
+        Headers headers = CallScope.inherit(call.request().headers().without(Headers.CHAIN), own);
         return target.queue().isPresent()
                 ? clients.send(
                         call.caller(),

@@ -49,7 +49,10 @@ final class ResultIndex {
 
     private record Entry(EndedWorkflow workflow, long ref, int size) {
         long heap() {
-            long heap = (long) ENTRY_BYTES + workflow.id().length();
+            long heap =
+                    (long) ENTRY_BYTES
+                            + workflow.id().length()
+                            + WorkflowHandle.heapOf(workflow.carried());
             for (String signal : workflow.signals()) {
                 heap += SIGNAL_BYTES + signal.length();
             }
@@ -117,7 +120,8 @@ final class ResultIndex {
                 since,
                 end.at(),
                 end.keepResult(),
-                List.copyOf(signals));
+                List.copyOf(signals),
+                end.carried());
     }
 
     /** Adds a result, pinned. It replaces an earlier one of its id. */
@@ -334,6 +338,10 @@ final class ResultIndex {
         return entry(id)
                 .map(Entry::workflow)
                 .or(() -> inArchive(id).map(ArchiveBlock.Item::workflow));
+    }
+
+    boolean isArchived(String endedId) {
+        return entry(endedId).isEmpty();
     }
 
     private synchronized Optional<Entry> entry(String id) {

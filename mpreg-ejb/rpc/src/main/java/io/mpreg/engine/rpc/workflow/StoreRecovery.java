@@ -262,7 +262,8 @@ final class StoreRecovery {
                         false,
                         Optional.empty(),
                         Optional.empty(),
-                        List.of());
+                        List.of(),
+                        "");
         Payload whole = new FactRecord(id, since, end, released.payload()).encode();
         Payload record =
                 whole.size() <= store.records.maxBytes()

@@ -43,6 +43,9 @@ final class WorkflowHandle {
 
     final Priority priority;
 
+    /** The text of its carried values, so that a search reads no record. */
+    final String carried;
+
     /** The signal that it carries; null for any other request. */
     final @Nullable CarriedSignal signal;
 
@@ -148,6 +151,7 @@ final class WorkflowHandle {
         this.since = call.since();
         this.digest = shortDigest(call.digest());
         this.origin = origin;
+        this.carried = call.carried();
         this.signal = CarriedSignal.of(call);
         this.priority = call.request().priority();
         this.chained = TriggeredCalls.continuesChain(call.request());
@@ -163,7 +167,12 @@ final class WorkflowHandle {
     }
 
     long bytes() {
-        return (signal == null ? 1L : 2L) * BYTES + id.length();
+        return (signal == null ? 1L : 2L) * BYTES + id.length() + heapOf(carried);
+    }
+
+    /** Returns the approximate heap size of the text of some values. */
+    static long heapOf(String carried) {
+        return carried.isEmpty() ? 0 : 48 + 2L * carried.length();
     }
 
     CompletableFuture<Void> stored() {
@@ -179,7 +188,8 @@ final class WorkflowHandle {
     }
 
     WorkflowPosition position() {
-        return new WorkflowPosition(state, digest, round, Optional.ofNullable(awaitedParent));
+        return new WorkflowPosition(
+                state, digest, round, Optional.ofNullable(awaitedParent), carried);
     }
 
     /**

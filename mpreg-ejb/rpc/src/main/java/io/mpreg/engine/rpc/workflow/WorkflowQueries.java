@@ -188,10 +188,20 @@ public final class WorkflowQueries {
                     .map(
                             one ->
                                     new WorkflowPosition(
-                                            one.state(), one.digest(), 0, Optional.empty()));
+                                            one.state(),
+                                            one.digest(),
+                                            0,
+                                            Optional.empty(),
+                                            carried(one)));
         }
         resident.origin.authorizeReading(id, reader);
         return Optional.of(resident.position());
+    }
+
+    private String carried(EndedWorkflow ended) {
+        return ended.carried().isEmpty() && results.isArchived(ended.id())
+                ? results.read(ended).map(record -> ((Fact.End) record.fact()).carried()).orElse("")
+                : ended.carried();
     }
 
     /**
@@ -363,6 +373,7 @@ public final class WorkflowQueries {
             listing.add(
                     new WorkflowCursor(result.since(), result.id()),
                     result.origin(),
+                    result.carried(),
                     result.state(),
                     result.cause().orElse(null),
                     isStuck(result.id()),
@@ -373,6 +384,7 @@ public final class WorkflowQueries {
                 listing.add(
                         new WorkflowCursor(resident.since, resident.id),
                         resident.origin,
+                        resident.carried,
                         resident.state,
                         resident.cause,
                         resident.stuck,

@@ -86,7 +86,8 @@ class ResultArchiveTest {
                         80L * n,
                         80L * n + 7,
                         false,
-                        List.of()),
+                        List.of(),
+                        ""),
                 Optional.empty());
     }
 
