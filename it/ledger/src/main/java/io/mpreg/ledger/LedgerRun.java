@@ -124,6 +124,9 @@ public final class LedgerRun {
         partners.writeTo(tables);
         findings.addAll(judge.verdict(all));
         findings.addAll(sagas.verdict());
+        if (Version.hasProcesses(site.edition())) {
+            findings.addAll(new TenantJudge(tables).verdict());
+        }
         if (StandbyFault.isAlerted(site)) {
             findings.add(new Violation("false alarm", StandbyFault.ALERT));
         }

@@ -23,10 +23,13 @@ public final class Tables implements AutoCloseable {
             " (seq BIGINT " + SqlFlavour.IDENTITY + ", kind VARCHAR(20), id BIGINT, partner INT)";
     private static final List<String> OF_MPREG =
             List.of("MPREG_OUTBOX", "MPREG_INBOX", "MPREG_STEP");
-    private static final Pattern CREATION = Pattern.compile("CREATE (TABLE|VIEW) (\\w+)");
+    private static final Pattern CREATION = Pattern.compile("CREATE (TABLE|VIEW|SCHEMA) ([\\w.]+)");
 
     private final Source source;
     private final SqlFlavour flavour;
+
+    /** Whether each tenant has a schema, or only a table, as in somebody else's database. */
+    private final boolean schemas;
 
     /** The tables and views that this object has created, such as {@code TABLE calls}. */
     private final List<String> created = new ArrayList<>();
@@ -47,11 +50,16 @@ public final class Tables implements AutoCloseable {
 
     /** Creates the tables in an empty database. No constraint keeps a duplicate booking out. */
     public Tables(Database database) throws SQLException {
-        this(database::connect);
+        this(database::connect, true);
     }
 
     /** Creates the tables, unless the schema has one of their names, or a table of MPREG. */
     Tables(Source source) throws SQLException {
+        this(source, false);
+    }
+
+    private Tables(Source source, boolean schemas) throws SQLException {
+        this.schemas = schemas;
         this.source = source;
         connection = source.connect();
         flavour = SqlFlavour.of(connection);
@@ -65,7 +73,7 @@ public final class Tables implements AutoCloseable {
         }
     }
 
-    private static List<String> schema() {
+    private List<String> schema() {
         List<String> all = new ArrayList<>();
         all.add("CREATE TABLE entries (id BIGINT NOT NULL PRIMARY KEY, partner INT)");
         all.add("CREATE TABLE receipts" + ROWS);
@@ -85,6 +93,7 @@ public final class Tables implements AutoCloseable {
         all.add("CREATE VIEW expected AS " + String.join(" UNION ALL ", expected));
         all.addAll(SagaJudge.SCHEMA);
         all.add(ProcessTraffic.TABLE);
+        all.addAll(TenantJudge.schema(schemas));
         return all;
     }
 
@@ -132,6 +141,8 @@ public final class Tables implements AutoCloseable {
         execute("DROP TABLE IF EXISTS " + String.join(", ", OF_MPREG));
         execute(
                 "TRUNCATE entries, receipts, calls, sagas, saga_steps, saga_ends, named_steps, process_rows, "
+                        + String.join(", ", TenantJudge.tableNames(schemas))
+                        + ", "
                         + Stream.of(Kind.values())
                                 .map(Kind::table)
                                 .collect(Collectors.joining(", ")));

@@ -3,6 +3,7 @@ package io.mpreg.ledger;
 import io.mpreg.ledger.app.Entry;
 import io.mpreg.ledger.app.Routes;
 import io.mpreg.ledger.app.Saga;
+import io.mpreg.ledger.app.Tenant;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -228,7 +229,7 @@ final class Traffic {
             Entry entry = Entry.of(++lastId);
             tables.execute(
                     "INSERT INTO entries VALUES (%s, %s)".formatted(entry.id(), entry.partner()));
-            Routes.send(site.client(), entry);
+            Routes.send(site.client(), entry, Tenant.of(entry.id()).headers());
         }
     }
 

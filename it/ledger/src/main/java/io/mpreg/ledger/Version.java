@@ -12,6 +12,8 @@ import io.mpreg.ledger.app.Receivers;
 import io.mpreg.ledger.app.SagaDesk;
 import io.mpreg.ledger.app.SagaProvider;
 import io.mpreg.ledger.app.SecondNames;
+import io.mpreg.ledger.app.Tenancy;
+import io.mpreg.ledger.app.TenantCarrier;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -26,7 +28,10 @@ public enum Version {
     /** No application. */
     ABSENT;
 
-    /** Returns whether an edition has processes. The older ones also run on older releases. */
+    /**
+     * Returns whether an edition has processes and tenants. The older ones also run on older
+     * releases.
+     */
     public static boolean hasProcesses(String edition) {
         return edition.compareTo("0.6") >= 0;
     }
@@ -40,7 +45,8 @@ public enum Version {
                                         ProcessBook.class,
                                         ProcessDesk.class,
                                         ProcessFlows.class,
-                                        ProcessProvider.class))
+                                        ProcessProvider.class,
+                                        TenantCarrier.class))
                         .toList();
     }
 
@@ -49,7 +55,7 @@ public enum Version {
             case FIRST -> sagasAnd(Receivers.class, FirstNames.class);
             case RENAMED -> sagasAnd(Receivers.class, SecondNames.class);
             case SAGAS -> sagasAnd();
-            case PROCESSES -> List.of(Bookkeeper.class);
+            case PROCESSES -> List.of(Bookkeeper.class, Tenancy.class);
             case ABSENT -> List.of();
         };
     }
@@ -59,6 +65,7 @@ public enum Version {
                         Stream.of(others),
                         Stream.of(
                                 Bookkeeper.class,
+                                Tenancy.class,
                                 Desk.class,
                                 ReceiptClerk.class,
                                 SagaDesk.class,

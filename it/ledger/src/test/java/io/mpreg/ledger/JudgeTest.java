@@ -70,6 +70,27 @@ class JudgeTest {
         assertThat(verdict()).containsExactly(new Violation(rule, kind, 1, id));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+    wrong tenant     | UPDATE ledger_acme.marks SET tenant = 'GLOBEX'
+    another's result | UPDATE ledger_acme.marks SET cached = 'GLOBEX'
+    no tenant        | DELETE FROM ledger_acme.marks
+    """)
+    void aPlantedFaultOfTenantsIsNamed(String rule, String sql) throws SQLException {
+        tables.execute(
+                "INSERT INTO ledger_acme.marks SELECT kind, id, 'ACME', 'ACME' FROM bookings");
+        assertThat(new TenantJudge(tables).verdict()).isEmpty();
+
+        tables.execute(sql + " WHERE kind = 'BATCH' AND id = 2");
+
+        assertThat(new TenantJudge(tables).verdict())
+                .containsExactly(new Violation(rule, Kind.BATCH, 1, 2));
+    }
+
     @Test
     void onlyHealthyWorkCountsAsStalled() throws SQLException {
         tables.execute("DELETE FROM receipts WHERE kind = 'STREAM'");

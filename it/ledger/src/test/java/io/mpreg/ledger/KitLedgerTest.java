@@ -205,6 +205,7 @@ class KitLedgerTest {
                     new ProcessTraffic(site, tables, partners.gate(), first, schedule::add);
             violations.addAll(processes.aim(PROCESSES, Version.PROCESSES));
             violations.addAll(processes.verdict());
+            violations.addAll(new TenantJudge(tables).verdict());
             processes
                     .takeHits()
                     .forEach((aim, hits) -> TOTALS.merge(aim.toString(), (long) hits, Long::sum));

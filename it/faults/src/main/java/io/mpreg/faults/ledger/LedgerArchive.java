@@ -14,6 +14,7 @@ import io.mpreg.ledger.app.Receipt;
 import io.mpreg.ledger.app.Routes;
 import io.mpreg.ledger.app.Saga;
 import io.mpreg.ledger.app.SagaSteps;
+import io.mpreg.ledger.app.Tenant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ record LedgerArchive(Path root, Path folder, String edition) {
                     Routes.class,
                     Saga.class,
                     SagaSteps.class,
+                    Tenant.class,
                     PartnerService.class,
                     CircuitBreakerOpenException.class,
                     CircuitBreakerOpenException.class.getSuperclass());

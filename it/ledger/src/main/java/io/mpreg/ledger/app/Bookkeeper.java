@@ -19,6 +19,7 @@ public class Bookkeeper {
     @Inject DataSource database;
     @Inject MpregClient mpreg;
     @Inject PartnerService partners;
+    @Inject Tenancy tenancy;
 
     /** Sends the receipt of an entry onward, and books the entry. */
     public void bookAndSend(Kind kind, Entry entry) throws IOException, SQLException {
@@ -58,6 +59,7 @@ public class Bookkeeper {
             insert.setLong(2, entry.id());
             insert.setInt(3, entry.partner());
             insert.executeUpdate();
+            tenancy.mark(connection, kind, entry, Tenant.of(kind, entry));
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.mpreg.ledger.app;
 
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.queue.QueueMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
@@ -23,6 +25,7 @@ public class Desk {
 
     /** Stores and sends an entry. One with a negative id is then declined, and rolled back. */
     @Transactional(rollbackOn = SQLException.class)
+    @SuppressWarnings("try") // the request only needs closing
     public void post(Entry entry) throws SQLException {
         try (Connection connection = database.getConnection();
                 PreparedStatement insert =
@@ -32,7 +35,9 @@ public class Desk {
             insert.setInt(2, entry.partner());
             insert.executeUpdate();
         }
-        Routes.send(mpreg, entry);
+        try (Tenancy.Request request = Tenancy.enter(Tenant.of(entry.id()))) {
+            Routes.send(mpreg, entry, Headers.NONE);
+        }
         if (entry.id() < 0) {
             throw new IllegalArgumentException(entry + " is declined");
         }
@@ -53,7 +58,10 @@ public class Desk {
     @Transactional
     public void sendNumbers(int limit) {
         for (int number = 0; number < limit; number++) {
-            mpreg.queues().send(Routes.NUMBERS, number);
+            mpreg.queues()
+                    .send(
+                            Routes.NUMBERS,
+                            QueueMessage.of(number).headers(Tenant.of(number).headers()));
         }
     }
 }

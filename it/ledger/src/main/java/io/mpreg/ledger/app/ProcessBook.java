@@ -13,6 +13,7 @@ import javax.sql.DataSource;
 public class ProcessBook {
 
     @Inject DataSource database;
+    @Inject Tenancy tenancy;
 
     public void insert(ProcessRow.Event event, long process, int stage, int slot, int amount)
             throws SQLException {
@@ -26,7 +27,16 @@ public class ProcessBook {
             insert.setInt(4, slot);
             insert.setInt(5, amount);
             insert.executeUpdate();
+            // The desk notes a refused signal outside any transaction.
+            if (event != ProcessRow.Event.SIGNAL_REFUSED) {
+                // A negative id tells it from the step of a saga.
+                tenancy.mark(connection, Kind.STEP, Entry.of(-process), tenantOf(process));
+            }
         }
+    }
+
+    static Tenant tenantOf(long process) {
+        return Tenant.of(process / ProcessStage.FAMILY);
     }
 
     /** Makes a choice from the rows of all processes, so another try may well make another. */

@@ -59,9 +59,12 @@ public class ProcessDesk {
     }
 
     @Transactional(rollbackOn = SQLException.class)
+    @SuppressWarnings("try") // the request only needs closing
     public void start(long process) throws SQLException {
-        rows.insert(Event.STARTED, process, 0, 0, 0);
-        flows.define(process).start();
+        try (Tenancy.Request request = Tenancy.enter(ProcessBook.tenantOf(process))) {
+            rows.insert(Event.STARTED, process, 0, 0, 0);
+            flows.define(process).start();
+        }
     }
 
     public void signal(long process, int stage) throws SQLException {

@@ -40,7 +40,10 @@ public class Receivers {
     }
 
     @MpregSchedule(name = "ledger-interest", every = PERIOD_SECONDS + "s")
+    @SuppressWarnings("try") // the request only needs closing
     public void addInterest(Instant due) throws IOException, SQLException {
-        books.bookAndSend(Kind.SCHEDULE, Entry.of(due.getEpochSecond()));
+        try (Tenancy.Request request = Tenancy.enter(Tenant.of(due.getEpochSecond()))) {
+            books.bookAndSend(Kind.SCHEDULE, Entry.of(due.getEpochSecond()));
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.mpreg.ledger.app;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.topic.CopyOptions;
@@ -25,14 +26,16 @@ public final class Routes {
     private Routes() {}
 
     /** Sends an entry to each kind of method but the schedule. */
-    public static void send(MpregClient mpreg, Entry entry) {
-        mpreg.queues().send(QUEUE, QueueMessage.of(entry).orderingKey(entry.key()));
-        mpreg.queues().send(BATCHED_QUEUE, QueueMessage.of(entry).orderingKey(entry.key()));
-        mpreg.queues().send(STREAM, QueueMessage.of(entry).orderingKey(entry.key()));
+    public static void send(MpregClient mpreg, Entry entry, Headers headers) {
+        QueueMessage message = QueueMessage.of(entry).headers(headers).orderingKey(entry.key());
+        mpreg.queues().send(QUEUE, message);
+        mpreg.queues().send(BATCHED_QUEUE, message);
+        mpreg.queues().send(STREAM, message);
         mpreg.topics()
                 .publish(
                         Publication.on(POSTED)
                                 .payload(entry)
+                                .headers(headers)
                                 .guarantee(Guarantee.AT_LEAST_ONCE)
                                 .copies(CopyOptions.NONE.orderingKey(entry.key())));
     }

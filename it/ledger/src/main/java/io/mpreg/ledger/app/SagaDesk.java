@@ -40,7 +40,14 @@ public class SagaDesk {
     @Inject @MpregService SagaSteps steps;
 
     @Transactional(rollbackOn = SQLException.class)
+    @SuppressWarnings("try") // the request only needs closing
     public void start(Saga saga, Instant now) throws SQLException {
+        try (Tenancy.Request request = Tenancy.enter(Tenant.of(saga.id()))) {
+            storeAndStart(saga, now);
+        }
+    }
+
+    private void storeAndStart(Saga saga, Instant now) throws SQLException {
         update(
                 "INSERT INTO sagas VALUES (?, ?, ?)",
                 saga.id(),
