@@ -15,6 +15,7 @@ import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.RpcRequest;
@@ -109,6 +110,62 @@ class BadCarriersTest extends TenantFixture {
                 ErrorCode.EXECUTION_FAILED,
                 "the carried value 'tenant' is missing",
                 () -> outsider().rpc().call("react", "x"));
+    }
+
+    @ApplicationScoped
+    @MpregCarrier(value = "tenant", required = true)
+    static class WithOlderHeader extends OfTenant {
+        @Override
+        public Optional<String> ifMissing(Headers headers) {
+            return headers.get("customer");
+        }
+    }
+
+    @Test
+    void aCarrierCanSupplyTheValueOfDeadLettersThatLackIt() {
+        start(1, RequiredTenant.class, CarriedMessagesTest.Receivers.class, INBOX);
+        for (String customer : List.of("a", "b")) {
+            outsider()
+                    .topics()
+                    .publish(
+                            Publication.on("news")
+                                    .payload("x")
+                                    .headers(Headers.of("customer", customer))
+                                    .guarantee(Guarantee.AT_LEAST_ONCE));
+        }
+        pass(2);
+        cluster.nodes()
+                .getFirst()
+                .restartWith(
+                        withDesk(
+                                WithOlderHeader.class, CarriedMessagesTest.Receivers.class, INBOX));
+        pass(30);
+
+        outsider()
+                .queues()
+                .list()
+                .forEach(queue -> outsider().queues().redrive(queue, RedriveSpec.all()));
+        pass(2);
+
+        assertThat(SEEN)
+                .contains(
+                        "stream as a",
+                        "stream as b",
+                        "batch as a",
+                        "batch as b",
+                        "name as a",
+                        "name as b");
+    }
+
+    @Test
+    void aBatchBesideOnlyOptionalCarriersGetsAWarning() {
+        start(1, OptionalTenant.class, CarriedMessagesTest.Lists.class);
+
+        assertThat(warnings)
+                .filteredOn(line -> line.contains("takes batches"))
+                .singleElement()
+                .asString()
+                .contains("Lists.own(List)", "runs without [tenant]");
     }
 
     @ApplicationScoped
@@ -235,6 +292,8 @@ class BadCarriersTest extends TenantFixture {
         ORDER.set("7");
         as("acme", mpreg -> mpreg.queues().send("inbox", "x"));
         assertThat(SEEN).isEmpty();
+        assertThat(cluster.takeFailures().toString())
+                .contains("Moody has failed to restore the value 'tenant': cannot restore");
         Moody.FAILS.set("");
         pass(60);
 
@@ -308,6 +367,14 @@ class BadCarriersTest extends TenantFixture {
                 .hasStackTraceContaining("the name 'Tenant Id' must have 1 to 32 lower-case")
                 .hasStackTraceContaining("Unnamed: the bean is a Carrier without this annotation")
                 .hasStackTraceContaining("NoCarrier: the bean must have the type");
+    }
+
+    @Test
+    void anEditionThatDropsFailedWorkCannotRequireAValue() {
+        keys.clear();
+
+        assertThatThrownBy(() -> start(1, RequiredTenant.class, INBOX))
+                .hasStackTraceContaining("is required, which needs mpreg.client.long-retries=true");
     }
 
     @ApplicationScoped

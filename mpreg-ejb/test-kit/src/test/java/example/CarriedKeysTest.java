@@ -7,6 +7,7 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
 import io.mpreg.api.cache.MpregRegion;
+import io.mpreg.api.carrier.MpregCarrier;
 import io.mpreg.api.carrier.MpregShared;
 import io.mpreg.api.lock.LockInfo;
 import io.mpreg.api.lock.MpregLocked;
@@ -18,6 +19,7 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -134,10 +136,54 @@ class CarriedKeysTest extends TenantFixture {
     }
 
     @Test
+    void aMethodWhoseKeyLacksARequiredValueIsNotCalled() {
+        start(1, RequiredTenant.class, Prices.class);
+
+        for (Supplier<?> call :
+                List.<Supplier<?>>of(
+                        () -> prices().price("tea"),
+                        () -> prices().change("tea", new CompletableFuture<>()),
+                        prices()::heldLocks)) {
+            assertThatThrownBy(() -> as(null, mpreg -> call.get()))
+                    .hasMessageStartingWith("carried.tenant: the method is not called");
+        }
+        assertThat(SEEN).isEmpty();
+    }
+
+    @Test
     void theNameOfALockCanHaveAValue() {
         start(1, RequiredTenant.class, Prices.class);
 
         assertThat(ask("acme", prices()::heldLocks)).containsExactly("books.acme");
+    }
+
+    @ApplicationScoped
+    static class Directory {
+        @MpregCached(region = "hosts")
+        @MpregShared
+        String idOf(String host) {
+            return host.split("\\.", -1)[0];
+        }
+    }
+
+    @ApplicationScoped
+    @MpregCarrier(value = "tenant", required = true)
+    static class ByHost extends OfTenant {
+        @Inject Directory directory;
+
+        @Override
+        public Optional<String> capture() {
+            return tenant.id().map(directory::idOf);
+        }
+    }
+
+    @Test
+    void aCarrierMayUseACachedMethod() {
+        start(1, ByHost.class, Directory.class, CarriedMessagesTest.Inbox.class);
+
+        as("acme.example", mpreg -> mpreg.queues().send("inbox", "x"));
+
+        assertThat(SEEN).containsExactly("x as acme");
     }
 
     @ApplicationScoped

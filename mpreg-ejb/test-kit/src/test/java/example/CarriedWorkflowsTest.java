@@ -7,6 +7,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregRefusalException;
+import io.mpreg.api.carrier.MpregCarrier;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
@@ -29,6 +30,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -229,7 +231,7 @@ class CarriedWorkflowsTest extends TenantFixture {
     }
 
     @Test
-    void anOlderWorkflowWithoutTheRequiredValueWaitsAndIsNotUndone() {
+    void anOlderWorkflowWithoutTheRequiredValueWaitsUntilTheCarrierSuppliesIt() {
         start(1, OptionalTenant.class, Worker.class);
         as(null, mpreg -> waiting(mpreg, "o").start());
         ClusterNode node = cluster.nodes().getFirst();
@@ -243,8 +245,17 @@ class CarriedWorkflowsTest extends TenantFixture {
         assertThat(outsider().rpc().report("o").orElseThrow().trouble().orElseThrow())
                 .contains("the carried value 'tenant' is missing");
 
-        node.restartWith(withDesk(OptionalTenant.class, Worker.class));
+        node.restartWith(withDesk(FirstTenant.class, Worker.class));
         pass(90);
-        assertThat(SEEN).contains("plan as nobody");
+        assertThat(SEEN).contains("plan as first", "child as first", "undo first as first");
+    }
+
+    @ApplicationScoped
+    @MpregCarrier(value = "tenant", required = true)
+    static class FirstTenant extends OfTenant {
+        @Override
+        public Optional<String> ifMissing(Headers headers) {
+            return Optional.of("first");
+        }
     }
 }

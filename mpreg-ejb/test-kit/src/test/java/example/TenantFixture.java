@@ -32,7 +32,7 @@ abstract class TenantFixture {
 
     static final Headers ACME = Headers.NONE.withCarried("tenant", "acme");
 
-    /** What the receivers have noted, each with the tenant that it had. */
+    /** The notes of the receivers, each with the tenant that it had. */
     static final List<String> SEEN = new CopyOnWriteArrayList<>();
 
     static final ThreadLocal<@Nullable String> ORDER = new ThreadLocal<>();

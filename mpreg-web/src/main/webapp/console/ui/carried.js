@@ -16,7 +16,8 @@ export function carriedOf(text, prefix = "") {
 /** Returns the filter if the node can read it. */
 export const validFilter = (text) => (/^\s*(mpreg\.carried\.)?[a-z][a-z\d-]{0,31}\s*=\s*\S.{0,255}$/i.test(text ?? "") ? text : undefined);
 
-export const CarriedFilter = ({ text = "" }) =>
+/** `clears` has the other parts of the query that a new filter ends. */
+export const CarriedFilter = ({ text = "", clears }) =>
   html`<label>With <input type="search" name="with" key=${text} defaultValue=${text} placeholder="tenant=acme"
-    aria-invalid=${!!text && !validFilter(text)} onChange=${({ target }) => setQuery({ with: target.value.trim() })} /></label>
+    aria-invalid=${!!text && !validFilter(text)} onChange=${({ target }) => setQuery({ ...clears, with: target.value.trim() })} /></label>
     ${text && !validFilter(text) && html`<b class="bad" role="alert">Not applied: write a name, = and a value</b>`}`;

@@ -33,13 +33,13 @@ export function DeadLetters({ queue, dead, may, cause, causeId, carried }) {
     text("First", "firstAt", time),
     text("Last", "lastAt", time),
     actions((row) => [
-      button("Show", () => setQuery({ cause: shortened(row.cause, 200), causeId: row.causeId })),
+      button("Show", () => setQuery({ cause: shortened(row.cause, 200), causeId: row.causeId, with: "" })),
       offer({ cause: row.cause }, row.messages),
     ]),
   ];
   return html`<${List} title="Dead letters by cause" from="${address}/causes" query=${{ patterns: true }} limit=${10} everyMs=${BROWSE_MS} columns=${columns} />
     ${may.includes("administer") && html`<p class="bar"><span class="note">All causes</span>${offer(undefined, dead)}</p>`}
-    <p class="bar"><${CarriedFilter} text=${carried} />${wanted && offer({ headers: carriedOf(wanted, "mpreg.carried.") }, wanted)}</p>
+    <p class="bar"><${CarriedFilter} text=${carried} clears=${{ cause: "", causeId: "" }} />${wanted && offer({ headers: carriedOf(wanted, "mpreg.carried.") }, wanted)}</p>
     ${
       (cause || causeId || wanted) &&
       html`<${Messages} name="dead-letters" title=${title} from=${path`queues/${queue}/messages`} query=${{ state: "dead", with: wanted, ...(causeId ? { causeId } : { cause }) }} filter="Part of id, header or payload" when=${text("Died", "diedAt", time)}

@@ -71,7 +71,11 @@ function search({ kinds = {} }, query) {
 const selection = ({ state, stuck, kind, from, until }) => ({ state, stuck: !!stuck, kind, from: instant(from), until: instant(until) });
 
 const mayDecideAll = ({ may, counts, stuck }, query) =>
-  query.kind && !query.cause && may.includes("cancel") && counts.WAITING + counts.RUNNING + counts.COMPENSATING + stuck > 0;
+  query.kind &&
+  !query.cause &&
+  (!query.with || validFilter(query.with)) &&
+  may.includes("cancel") &&
+  counts.WAITING + counts.RUNNING + counts.COMPENSATING + stuck > 0;
 
 export const Workflows = ({ query }) => html`<h1>Workflows</h1>
   <form class="bar" onSubmit=${onSubmit(({ id }) => go("workflows", id))}>
@@ -312,7 +316,7 @@ export function Workflow({ name, query }) {
         ${workflow.may.includes("cancel") && [held.length === 1 && verdictOn(workflow, held[0]), controls(workflow)]}
         <span class="note">${workflow.kind && `${workflow.kind} · `}${workflow.owner && `${workflow.owner} `}on ${workflow.node} · ${time(workflow.submittedAt)} · ${age(workflow)}</span>
       </p>
-      ${workflow.carried && html`<p class="bar"><span class="note">Carries</span>${Object.entries(workflow.carried).map(carriedLink)}</p>`}
+      ${workflow.carried && html`<p class="bar"><span>Carries</span>${Object.entries(workflow.carried).map(carriedLink)}</p>`}
       <${Stages} workflow=${workflow} />
       <${OpenWaits} workflow=${workflow} />
       <${CommandGraph} label="Steps" commands=${commands} focus=${focus} onSelect=${select} />

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -313,12 +314,28 @@ class AdapterIT {
         }
         assertThat(reports)
                 .containsOnly(
-                        "ear consumer after 2",
-                        "ear bean after 2",
-                        "war consumer after 2",
-                        "war bean after 2",
-                        "ear subscriber after 2",
-                        "war subscriber after 2");
+                        "ear consumer after 2 as acme",
+                        "ear bean after 2 as null",
+                        "war consumer after 2 as acme",
+                        "war bean after 2 as null",
+                        "ear subscriber after 2 as null",
+                        "war subscriber after 2 as null");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theDeploymentNamesTheClassesThatGetNoCarriedValues(Product product) throws IOException {
+        String log = Files.readString(all.get(product).node().spec().log());
+
+        assertThat(
+                        Pattern.compile("([\\w.$]+ uses [\\w ]+), which neither")
+                                .matcher(log)
+                                .results()
+                                .map(found -> found.group(1).replace("io.mpreg.adapters.", "")))
+                .containsOnly(
+                        "modules.StockListener uses Jakarta Messaging",
+                        "modules.StockSubscriber uses Jakarta Messaging",
+                        "channels.Shop uses channels");
     }
 
     @ParameterizedTest

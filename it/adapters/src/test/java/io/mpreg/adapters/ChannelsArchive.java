@@ -43,7 +43,8 @@ final class ChannelsArchive {
 
     static Path pack(Path folder) throws IOException {
         WebArchive war = new WebArchive();
-        for (String type : List.of("Shop", "Shop$Order", "Shop$Invoice", "ShopServlet")) {
+        for (String type :
+                List.of("Shop", "Shop$Order", "Shop$Invoice", "ShopServlet", "UnusedCarrier")) {
             war.type(ChannelsArchive.class.getPackageName() + ".channels." + type);
         }
         return war.text("classes/META-INF/microprofile-config.properties", CONFIGURATION)

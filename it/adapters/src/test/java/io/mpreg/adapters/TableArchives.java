@@ -6,6 +6,7 @@ import io.mpreg.adapters.modules.Migration;
 import io.mpreg.adapters.modules.Stock;
 import io.mpreg.adapters.modules.StockListener;
 import io.mpreg.adapters.modules.StockSubscriber;
+import io.mpreg.adapters.modules.TenantCarrier;
 import io.mpreg.bench.server.Database;
 import io.mpreg.bench.server.Product;
 import java.io.ByteArrayOutputStream;
@@ -119,7 +120,13 @@ final class TableArchives {
                                                 StockListener.class,
                                                 StockSubscriber.class),
                                         "ear"),
-                        "migration.war", zip(module("WEB-INF/classes/", Migration.class), "ear"),
+                        "migration.war",
+                                zip(
+                                        module(
+                                                "WEB-INF/classes/",
+                                                Migration.class,
+                                                TenantCarrier.class),
+                                        "ear"),
                         "lib/configuration.jar",
                                 zip(
                                         Map.of(
@@ -137,7 +144,8 @@ final class TableArchives {
                         Stock.class,
                         StockListener.class,
                         StockSubscriber.class,
-                        Migration.class);
+                        Migration.class,
+                        TenantCarrier.class);
         files.put("WEB-INF/jboss-deployment-structure.xml", structure(""));
         files.put("WEB-INF/classes/META-INF/microprofile-config.properties", stockConfiguration);
         return Files.writeString(folder.resolve("stock.war"), zip(files, "war"), ISO_8859_1);

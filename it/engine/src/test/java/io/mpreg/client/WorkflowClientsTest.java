@@ -13,6 +13,8 @@ import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.edition.EditionOption;
 import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
@@ -45,6 +47,7 @@ import io.mpreg.engine.session.spi.Dialect;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.ThreadTimers;
+import io.mpreg.wire.queue.DeadLetterSearch;
 import io.mpreg.wire.rpc.StagePlan;
 import io.mpreg.wire.rpc.StepHandler;
 import io.mpreg.wire.rpc.StepTry;
@@ -56,6 +59,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -353,5 +357,29 @@ public class WorkflowClientsTest {
         assertThat(client.workflows().find(WorkflowQuery.all(), acme).page().workflows())
                 .map(WorkflowInfo::requestId)
                 .containsExactly("of acme");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SHARED", "BINARY"})
+    void aSearchOfDeadLettersGoesOnThroughPagesWithoutAMatch(String way) throws Exception {
+        QueueClient queues = client(way).queues();
+        int letters = 2 * DeadLetterSearch.PAGE + 2;
+        CountDownLatch dead = new CountDownLatch(letters);
+        queues.create(QueueSpec.builder("mails").durability(Durability.MEMORY).build());
+        for (int i = 0; i < letters; i++) {
+            String tenant = i == 0 || i >= letters - 2 ? "acme" : "globex";
+            queues.send(
+                    "mails",
+                    QueueMessage.of(i).headers(Headers.NONE.withCarried("tenant", tenant)));
+        }
+        queues.consume(
+                "mails",
+                Integer.class,
+                mail -> mail.nack(Refusal.deadLetter("no address")).thenRun(dead::countDown));
+        dead.await();
+
+        assertThat(queues.deadLetters("mails", Map.of("tenant", "acme"), 2))
+                .map(letter -> letter.payload().text())
+                .containsExactly("0", "2000");
     }
 }

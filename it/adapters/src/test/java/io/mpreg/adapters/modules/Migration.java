@@ -21,8 +21,10 @@ public class Migration {
 
     void start(@Observes Startup event, EventMetadata metadata) throws InterruptedException {
         Objects.requireNonNull(metadata, "a wrapped observer keeps its parameters");
+        Stock.TENANT.set("acme");
         mpreg.queues().send("xxx.modules.consumer", "consumer");
         mpreg.queues().send("xxx.modules.driven", "bean");
+        Stock.TENANT.remove();
         Thread.sleep(3000);
         stock.ended();
     }

@@ -15,6 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 @ApplicationScoped
 public class Stock {
 
+    public static final ThreadLocal<String> TENANT = new ThreadLocal<>();
+
     @Inject MpregClient mpreg;
 
     private final AtomicInteger ended = new AtomicInteger();
@@ -29,6 +31,9 @@ public class Stock {
 
     @MpregConsumer(queue = "xxx.modules.consumer")
     public void report(String receiver) {
-        mpreg.queues().send("modules.report", "xxx " + receiver + " after " + ended);
+        mpreg.queues()
+                .send(
+                        "modules.report",
+                        "xxx " + receiver + " after " + ended + " as " + TENANT.get());
     }
 }

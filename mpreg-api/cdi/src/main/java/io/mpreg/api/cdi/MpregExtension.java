@@ -432,6 +432,7 @@ public class MpregExtension implements Extension {
     private void checkDeclarations(AfterDeploymentValidation validation) {
         try {
             Edition edition = editionToDeploy();
+            report(carrierChecks.problemIn(edition).stream().toList(), true, validation);
             Cases cases = new Cases(codec.rules(), edition);
             report(
                     cases.rules().map(rules -> payloads.check(rules, cases)).orElse(List.of()),

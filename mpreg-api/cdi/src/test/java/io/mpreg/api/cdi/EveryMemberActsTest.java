@@ -148,6 +148,7 @@ class EveryMemberActsTest {
                     "MpregLocked",
                     "MpregAbortOn",
                     "MpregBatch",
+                    "MpregCarrier",
                     "MpregTouches");
 
     public interface Api {

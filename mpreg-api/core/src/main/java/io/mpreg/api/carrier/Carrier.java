@@ -1,5 +1,6 @@
 package io.mpreg.api.carrier;
 
+import io.mpreg.api.Headers;
 import java.util.Optional;
 import java.util.Set;
 
@@ -39,6 +40,16 @@ public interface Carrier {
      * the call fails the try, like one of the receiver.
      */
     void restore(Optional<String> value);
+
+    /**
+     * Returns the value for work that lacks a required one, such as a message or workflow from
+     * before the carrier. By default there is none, and the work is refused.
+     *
+     * @param headers those of the message, or of the call or workflow
+     */
+    default Optional<String> ifMissing(Headers headers) {
+        return Optional.empty();
+    }
 
     /**
      * Returns whether a sender may use a value. If not, the receiver does not run, as for a sender

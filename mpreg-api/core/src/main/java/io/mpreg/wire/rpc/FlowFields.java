@@ -3,14 +3,18 @@ package io.mpreg.wire.rpc;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.Sha256;
+import io.mpreg.wire.trace.CarriedValues;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields that a typed flow adds to its request, outside the digest. In memory they are headers,
- * as the options of an edition are.
+ * The fields that a typed flow or the injected client adds to a request, outside the digest. In
+ * memory they are headers, as the options of an edition are.
  *
  * <p><b>Threads.</b> Stateless.
  */
@@ -19,7 +23,10 @@ public final class FlowFields {
     private static final String DIGEST = "stepsDigest";
     private static final String NULLS_HEADER = "mpreg.flow.absent-is-null";
     private static final String DIGEST_HEADER = "mpreg.flow.steps-digest";
-    private static final List<String> HEADERS = List.of(NULLS_HEADER, DIGEST_HEADER);
+    private static final String DISTINCT = "distinctBy";
+    private static final String DISTINCT_HEADER = "mpreg.flow.distinct-by";
+    private static final List<String> HEADERS =
+            List.of(NULLS_HEADER, DIGEST_HEADER, DISTINCT_HEADER);
 
     private FlowFields() {}
 
@@ -39,6 +46,29 @@ public final class FlowFields {
 
     public static Headers withDigest(Headers headers, String digest) {
         return headers.with(DIGEST_HEADER, checked(digest));
+    }
+
+    /** Names the carried values in which a repetition must equal the first start. */
+    public static Headers withDistinctBy(Headers headers, List<String> names) {
+        names.forEach(name -> CarriedValues.checkName(DISTINCT, name));
+        return names.isEmpty() ? headers : headers.with(DISTINCT_HEADER, String.join(",", names));
+    }
+
+    private static List<String> distinctBy(Headers headers) {
+        return headers.get(DISTINCT_HEADER)
+                .map(all -> List.of(all.split(",", -1)))
+                .orElse(List.of());
+    }
+
+    /** Returns the digest of a request's steps together with those values. */
+    public static String withValues(String digest, Headers headers) {
+        List<String> names = distinctBy(headers);
+        if (names.isEmpty()) {
+            return digest;
+        }
+        Map<String, String> values = new HashMap<>(headers.carried());
+        values.keySet().retainAll(names);
+        return Sha256.hex((digest + CarriedValues.text(values)).getBytes(StandardCharsets.UTF_8));
     }
 
     private static String checked(String digest) {
@@ -62,13 +92,13 @@ public final class FlowFields {
     }
 
     static Headers removedFrom(Headers headers) {
-        return headers.without(NULLS_HEADER).without(DIGEST_HEADER);
+        return headers.without(NULLS_HEADER).without(DIGEST_HEADER).without(DISTINCT_HEADER);
     }
 
     /** Returns the headers of a request, with these fields. */
     static Headers read(Fields request) {
-        Headers headers =
-                request.flag(NULLS) ? withAbsentIsNull(request.headers()) : request.headers();
+        Headers given = withDistinctBy(request.headers(), request.texts(DISTINCT));
+        Headers headers = request.flag(NULLS) ? withAbsentIsNull(given) : given;
         return request.optionalText(DIGEST)
                 .map(digest -> withDigest(headers, digest))
                 .orElse(headers);
@@ -79,5 +109,9 @@ public final class FlowFields {
             object.put(NULLS, true);
         }
         digest(headers).ifPresent(digest -> object.put(DIGEST, digest));
+        List<String> names = distinctBy(headers);
+        if (!names.isEmpty()) {
+            object.put(DISTINCT, names);
+        }
     }
 }

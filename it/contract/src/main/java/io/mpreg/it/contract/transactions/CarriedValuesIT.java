@@ -61,11 +61,12 @@ public class CarriedValuesIT extends NodeFixture {
         // By name, because this JVM has neither provider.
         boolean hibernate = !Deployments.isLiberty();
         String own = Billing.class.getPackageName() + (hibernate ? ".hibernate" : ".eclipselink");
+        String entities = own + (hibernate ? ".Hibernate" : ".EclipseLink");
         String byColumn = hibernate ? RESOLVER.formatted(own) : "";
         String bySchema = hibernate ? byColumn + SCHEMAS.formatted(own) : "";
         String units =
-                UNIT.formatted("column", own + ".Invoice", byColumn)
-                        + UNIT.formatted("schema", own + ".OwnInvoice", bySchema);
+                UNIT.formatted("column", entities + "ColumnRow", byColumn)
+                        + UNIT.formatted("schema", entities + "SchemaRow", bySchema);
         WebArchive war = ShrinkWrap.create(WebArchive.class, "carried.war");
         return Deployments.withDataSource(war, DATABASE, "")
                 .addPackages(false, Billing.class.getPackageName(), own)
@@ -118,6 +119,14 @@ public class CarriedValuesIT extends NodeFixture {
                                     .workflows())
                     .hasSize(ORDERS);
         }
+
+        client.schedules().run("remind");
+        client.queues()
+                .send("reminders", QueueMessage.of("older").headers(Headers.of("tenant", "ACME")));
+        awaitSent("reminders", 3);
+        awaitEmpty("reminders");
+        assertThat(DATABASE.count("ACME.own_invoices")).isEqualTo(each + 2);
+        assertThat(DATABASE.count("GLOBEX.own_invoices")).isEqualTo(each + 1);
 
         Headers request = Headers.NONE.withCarried("request", "lost");
         client.queues().send("carried-copies", QueueMessage.of("x").headers(request));

@@ -57,11 +57,11 @@ public final class CacheCalls {
         Carriers carriers = node.carriers();
         Callable<?> body = call::proceed;
         BooleanSupplier rolledBack = () -> hasRolledBack(call);
-        if (carriers.isEmpty()) {
+        if (cached.get().carried().isEmpty()) {
             return cachedCalls.call(
                     cached.get(), call.getParameters(), new CachedCalls.Target(body, rolledBack));
         }
-        Map<String, String> values = carriers.capture();
+        Map<String, String> values = carriers.captureForKeys(cached.get().carried());
         Thread caller = Thread.currentThread();
         // A refresh in the background must compute the result for the values of its key.
         Callable<?> anywhere =
@@ -71,7 +71,7 @@ public final class CacheCalls {
                                 : new ReceiverValues(carriers, true).around(values, body).call();
         return cachedCalls.call(
                 cached.get(),
-                Carriers.forKeys(call.getParameters(), values),
+                Carriers.withValues(call.getParameters(), values),
                 new CachedCalls.Target(anywhere, rolledBack));
     }
 
@@ -95,10 +95,13 @@ public final class CacheCalls {
 
     /** Intercepts such a call within the method's transaction, and adds the invalidations to it. */
     public @Nullable Object joinInvalidation(InvocationContext call) throws Exception {
-        @Nullable Object[] arguments = node.carriers().forKeys(call.getParameters());
-        Object result = call.proceed();
         InvalidatingMethod invalidation = methods.invalidation(call.getMethod()).orElse(null);
-        if (invalidation == null || !transactions.isActive(null)) {
+        if (invalidation == null) {
+            return call.proceed();
+        }
+        @Nullable Object[] arguments = arguments(invalidation, call);
+        Object result = call.proceed();
+        if (!transactions.isActive(null)) {
             return result;
         }
         invalidation.forEach(
@@ -120,7 +123,7 @@ public final class CacheCalls {
      */
     private @Nullable Object invalidateAfter(
             InvalidatingMethod invalidation, InvocationContext call) throws Exception {
-        @Nullable Object[] arguments = node.carriers().forKeys(call.getParameters());
+        @Nullable Object[] arguments = arguments(invalidation, call);
         Object result = call.proceed();
         if (call.getContextData().remove(JOINED) != null) {
             return result;
@@ -143,6 +146,11 @@ public final class CacheCalls {
         }
         invalidate(invalidation, arguments);
         return result;
+    }
+
+    /* The values are captured before the call, whose stage may end on another thread. */
+    private @Nullable Object[] arguments(InvalidatingMethod invalidation, InvocationContext call) {
+        return node.carriers().forKeys(call.getParameters(), invalidation.carried());
     }
 
     /** Invalidates the entries. Without a node there are none. */

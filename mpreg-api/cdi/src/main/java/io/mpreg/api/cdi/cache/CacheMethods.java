@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * The methods of an application that have cache annotations.
@@ -82,19 +81,13 @@ public final class CacheMethods {
         CachedMethod parsed = CachedMethod.of(bean, method, annotation);
         cached.computeIfAbsent(method, first -> new ConcurrentHashMap<>())
                 .put(bean.getJavaClass(), parsed);
-        note(
-                MpregCached.class,
-                bean,
-                method,
-                List.of(parsed.key()),
-                parsed.tags(),
-                parsed.dependsOn());
+        note(MpregCached.class, bean, method, List.of(parsed.key()), parsed.carried());
     }
 
     private void add(AnnotatedType<?> bean, Method method, MpregInvalidate annotation) {
         InvalidatingMethod parsed = InvalidatingMethod.of(method, annotation);
         invalidations.put(method, parsed);
-        note(MpregInvalidate.class, bean, method, parsed.keys(), parsed.tags(), parsed.patterns());
+        note(MpregInvalidate.class, bean, method, parsed.keys(), parsed.carried());
     }
 
     /** Notes the carried values in the expressions. Only keys must have the required ones. */
@@ -103,12 +96,14 @@ public final class CacheMethods {
             AnnotatedType<?> bean,
             Method method,
             List<KeyExpression> keys,
-            List<KeyExpression> tags,
-            List<KeyExpression> others) {
-        boolean shared = Carriers.isShared(method, bean.getJavaClass());
-        keys.forEach(key -> checks.key(annotation, method, key.carried(method), !shared));
-        Stream.concat(tags.stream(), others.stream())
-                .forEach(text -> checks.key(annotation, method, text.carried(method), false));
+            List<String> carried) {
+        checks.key(annotation, method, carried, false);
+        if (!Carriers.isShared(method, bean.getJavaClass())) {
+            keys.forEach(
+                    key ->
+                            checks.key(
+                                    annotation, method, KeyExpression.carried(List.of(key)), true));
+        }
     }
 
     private void region(Class<? extends Annotation> annotation, Method method, String name) {

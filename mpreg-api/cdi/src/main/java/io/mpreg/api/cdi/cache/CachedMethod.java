@@ -24,6 +24,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param async whether the method returns a stage of the result
  * @param optional whether the method returns an {@code Optional} of the result
  * @param cacheNull whether null is cached
+ * @param carried the names of the carried values in its expressions
  * @param latest the options of the latest call, which most calls can reuse
  */
 record CachedMethod(
@@ -58,6 +60,7 @@ record CachedMethod(
         boolean async,
         boolean optional,
         boolean cacheNull,
+        List<String> carried,
         AtomicReference<@Nullable Marked> latest) {
 
     /** The values that are stored as null. */
@@ -99,22 +102,28 @@ record CachedMethod(
                         + method.getName()
                         + Arrays.toString(method.getParameterTypes())
                         + annotation.key();
+        KeyExpression key =
+                annotation.key().isEmpty()
+                        ? KeyExpression.ofAll(method)
+                        : KeyExpression.parse(annotation.key(), method);
+        List<KeyExpression> tags = expressions(annotation.tags(), method);
+        List<KeyExpression> dependsOn = expressions(annotation.dependsOn(), method);
         return new CachedMethod(
                 DefinitionErrors.name(method),
                 List.of(method.getExceptionTypes()),
                 annotation.region(),
-                annotation.key().isEmpty()
-                        ? KeyExpression.ofAll(method)
-                        : KeyExpression.parse(annotation.key(), method),
+                key,
                 MistakenKey.of(annotation.key(), method),
                 options,
-                expressions(annotation.tags(), method),
-                expressions(annotation.dependsOn(), method),
+                tags,
+                dependsOn,
                 type,
                 EntryOrigin.ofMethod(identity, type),
                 async,
                 optional,
                 annotation.cacheNull(),
+                KeyExpression.carried(
+                        Stream.of(List.of(key), tags, dependsOn).flatMap(List::stream).toList()),
                 new AtomicReference<>());
     }
 

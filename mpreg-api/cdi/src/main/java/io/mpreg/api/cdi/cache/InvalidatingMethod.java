@@ -7,6 +7,7 @@ import io.mpreg.api.transaction.DeferredOperation.Scope;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,13 +18,31 @@ import org.jspecify.annotations.Nullable;
  * @param patterns the key patterns to invalidate
  * @param tags the tags to invalidate
  * @param all whether to invalidate the whole region
+ * @param carried the names of the carried values in its expressions
  */
 record InvalidatingMethod(
         String region,
         List<KeyExpression> keys,
         List<KeyExpression> patterns,
         List<KeyExpression> tags,
-        boolean all) {
+        boolean all,
+        List<String> carried) {
+
+    private InvalidatingMethod(
+            String region,
+            List<KeyExpression> keys,
+            List<KeyExpression> patterns,
+            List<KeyExpression> tags,
+            boolean all) {
+        this(
+                region,
+                keys,
+                patterns,
+                tags,
+                all,
+                KeyExpression.carried(
+                        Stream.of(keys, patterns, tags).flatMap(List::stream).toList()));
+    }
 
     /**
      * Parses the annotation of a method.

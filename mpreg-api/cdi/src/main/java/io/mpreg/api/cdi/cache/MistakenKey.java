@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.cache;
 import io.mpreg.api.cdi.expression.ArgumentHash;
 import io.mpreg.api.cdi.expression.KeyExpression;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
@@ -46,7 +47,7 @@ record MistakenKey(String meant, KeyExpression expression) {
     private static Optional<MistakenKey> parse(String text, Method method) {
         try {
             return Optional.of(KeyExpression.parse(text, method))
-                    .filter(expression -> expression.carried(method).isEmpty())
+                    .filter(expression -> KeyExpression.carried(List.of(expression)).isEmpty())
                     .map(expression -> new MistakenKey(text, expression));
         } catch (IllegalArgumentException noSuchParameter) {
             return Optional.empty();

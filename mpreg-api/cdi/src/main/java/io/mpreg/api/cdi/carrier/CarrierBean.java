@@ -1,6 +1,7 @@
 package io.mpreg.api.cdi.carrier;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.carrier.Carrier;
 import io.mpreg.api.carrier.MpregCarrier;
@@ -42,35 +43,59 @@ final class CarrierBean {
     /** Returns the calling thread's value, unchecked; null if it has none. */
     @Nullable String capture() {
         try {
-            Optional<String> value = carrier().capture();
-            return value == null || value.isEmpty() || value.get().isBlank() ? null : value.get();
+            return present(carrier().capture());
         } catch (RuntimeException e) {
             if (RootCause.chain(e).stream().anyMatch(ContextNotActiveException.class::isInstance)) {
                 return null;
             }
-            throw MpregException.of(
-                    ErrorCode.EXECUTION_FAILED,
-                    "%s has failed to capture the value '%s': %s"
-                            .formatted(className(), name, RootCause.describe(e)),
-                    Map.of("carrier", name),
-                    e);
+            throw failure("capture", e);
         }
     }
 
     void restore(@Nullable String value) {
-        carrier().restore(Optional.ofNullable(value));
+        try {
+            carrier().restore(Optional.ofNullable(value));
+        } catch (RuntimeException e) {
+            throw failure("restore", e);
+        }
+    }
+
+    /** Returns the value for work without one, unchecked; null if there is none. */
+    @Nullable String ifMissing(Headers headers) {
+        try {
+            return present(carrier().ifMissing(headers));
+        } catch (RuntimeException e) {
+            throw failure("supply", e);
+        }
     }
 
     boolean accepts(String value, Optional<String> user, Set<String> roles) {
-        return carrier().accepts(value, user, roles);
+        try {
+            return carrier().accepts(value, user, roles);
+        } catch (RuntimeException e) {
+            throw failure("check", e);
+        }
     }
 
-    /** Returns whether it has a rule for the senders of a value. */
-    boolean checksSenders() {
+    private static @Nullable String present(@Nullable Optional<String> value) {
+        return value == null || value.isEmpty() || value.get().isBlank() ? null : value.get();
+    }
+
+    private MpregException failure(String verb, RuntimeException cause) {
+        return MpregException.of(
+                ErrorCode.EXECUTION_FAILED,
+                "%s has failed to %s the value '%s': %s"
+                        .formatted(className(), verb, name, RootCause.describe(cause)),
+                Map.of("carrier", name),
+                cause);
+    }
+
+    /** Returns whether more than a call's values decides whether and as whom it runs. */
+    boolean looksAtCalls() {
         return Stream.of(bean.getBeanClass().getMethods())
                 .anyMatch(
                         method ->
-                                method.getName().equals("accepts")
+                                method.getName().matches("accepts|ifMissing")
                                         && method.getDeclaringClass() != Carrier.class);
     }
 

@@ -1,6 +1,9 @@
 package io.mpreg.api.cdi.carrier;
 
 import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.definition.UnseenAnnotations;
+import io.mpreg.api.edition.Edition;
+import io.mpreg.api.edition.EditionOption;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
@@ -8,6 +11,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,6 +34,8 @@ public final class CarrierChecks {
     private final Queue<Class<?>> types = new ConcurrentLinkedQueue<>();
     private final Queue<Key> keys = new ConcurrentLinkedQueue<>();
     private final Queue<Method> asynchronous = new ConcurrentLinkedQueue<>();
+
+    private final Queue<Method> batches = new ConcurrentLinkedQueue<>();
 
     /** A key expression with the values that it uses. */
     private record Key(String place, Collection<String> names, boolean needsRequired) {}
@@ -65,6 +71,11 @@ public final class CarrierChecks {
         asynchronous.add(receiver);
     }
 
+    /** Notes a method that takes batches, and is not shared. */
+    public void batch(Method receiver) {
+        batches.add(receiver);
+    }
+
     /** Returns the definition errors. */
     public List<String> problems() {
         List<String> problems = new ArrayList<>(carriers.problems());
@@ -90,18 +101,38 @@ public final class CarrierChecks {
         return problems.stream().distinct().toList();
     }
 
+    /** Returns the error for an edition that would drop or undo the work that lacks a value. */
+    public Optional<String> problemIn(Edition edition) {
+        return carriers.requiredNames().stream()
+                .findFirst()
+                .filter(any -> !edition.has(EditionOption.LONG_RETRIES))
+                .map(
+                        name ->
+                                "the carrier of '%s' is required, which needs %s=true, as from edition 0.5 on; otherwise work without the value would be dropped or undone"
+                                        .formatted(name, EditionOption.LONG_RETRIES.key()));
+    }
+
     /** Returns the warnings, and forgets the classes. */
     public List<String> warnings() {
         Set<String> warnings = new TreeSet<>();
         if (!carriers.isEmpty()) {
             asynchronous.forEach(method -> warnings.add(leavesThread(method)));
+            if (carriers.requiredNames().isEmpty()) {
+                batches.forEach(method -> warnings.add(getsNone(method)));
+            }
             types.stream()
-                    .filter(type -> !type.getName().startsWith("io.mpreg.api."))
+                    .filter(UnseenAnnotations::isOfApplication)
+                    .filter(type -> !type.getName().matches("io\\.mpreg\\.(jms|reactive)\\..*"))
                     .filter(type -> !Carriers.isShared(null, type))
                     .forEach(type -> inspect(type, warnings));
         }
         types.clear();
         return List.copyOf(warnings);
+    }
+
+    private String getsNone(Method batch) {
+        return "%s takes batches, which get only required values, so it runs without %s. Require the carrier, or add @MpregShared"
+                .formatted(DefinitionErrors.name(batch), carriers.names());
     }
 
     private String leavesThread(Method method) {

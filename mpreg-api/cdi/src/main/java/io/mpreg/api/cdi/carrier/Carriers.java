@@ -101,9 +101,9 @@ public final class Carriers {
         return all.stream().filter(one -> one.required).map(one -> one.name).toList();
     }
 
-    /** Returns whether any carrier may refuse the sender of a value. */
-    public boolean checksSenders() {
-        return all.stream().anyMatch(CarrierBean::checksSenders);
+    /** Returns whether any carrier checks senders or supplies values, which a cache would pass. */
+    public boolean looksAtCalls() {
+        return all.stream().anyMatch(CarrierBean::looksAtCalls);
     }
 
     /** Returns whether a method of a bean class has {@link MpregShared}, or its class. */
@@ -131,17 +131,20 @@ public final class Carriers {
         CarriedValues.check(values);
         for (CarrierBean carrier : all) {
             if (carrier.required && !values.containsKey(carrier.name)) {
-                throw MpregRequestException.field(
-                        "carried." + carrier.name,
-                        "nothing is sent, because the value is required and %s finds none on this thread. Startup code, a scheduled method and a thread of your own must set it, or give it with Headers.withCarried"
-                                .formatted(carrier.className()));
+                throw missing(carrier, "nothing is sent", ", or give it with Headers.withCarried");
             }
         }
         return headers;
     }
 
-    /** Returns the values that the carriers find on the calling thread. */
-    public Map<String, String> capture() {
+    private static MpregRequestException missing(CarrierBean carrier, String effect, String more) {
+        return MpregRequestException.field(
+                "carried." + carrier.name,
+                "%s, because the value is required and %s finds none on this thread. Startup code, a scheduled method and a thread of your own must set it%s"
+                        .formatted(effect, carrier.className(), more));
+    }
+
+    private Map<String, String> capture() {
         Map<String, String> values = new HashMap<>();
         for (CarrierBean carrier : all) {
             String value = carrier.capture();
@@ -153,14 +156,30 @@ public final class Carriers {
     }
 
     /**
-     * Returns the arguments of a call for key expressions, with the thread's values behind them.
+     * Returns the calling thread's values for the key expressions of a method.
+     *
+     * @param names the values that the expressions have
+     * @throws MpregRequestException if a required one is missing
      */
-    public @Nullable Object[] forKeys(@Nullable Object[] arguments) {
-        return all.isEmpty() ? arguments : forKeys(arguments, capture());
+    public Map<String, String> captureForKeys(List<String> names) {
+        Map<String, String> values = capture();
+        for (CarrierBean carrier : all) {
+            if (carrier.required
+                    && names.contains(carrier.name)
+                    && !values.containsKey(carrier.name)) {
+                throw missing(carrier, "the method is not called", "");
+            }
+        }
+        return values;
     }
 
-    /** Does the same for values that are captured already. */
-    public static @Nullable Object[] forKeys(
+    /** Returns the arguments of a call for its key expressions, which have some or no values. */
+    public @Nullable Object[] forKeys(@Nullable Object[] arguments, List<String> names) {
+        return names.isEmpty() ? arguments : withValues(arguments, captureForKeys(names));
+    }
+
+    /** Returns the arguments of a call with the values behind them, where expressions look. */
+    public static @Nullable Object[] withValues(
             @Nullable Object[] arguments, Map<String, String> values) {
         @Nullable Object[] longer = Arrays.copyOf(arguments, arguments.length + 1);
         longer[arguments.length] = values;

@@ -8,6 +8,7 @@ import io.mpreg.api.cdi.bean.RequestScope;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.wire.rpc.CallDenial;
+import io.mpreg.wire.rpc.UnreadableArguments;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.trace.CarriedValues;
 import io.mpreg.wire.trace.ThreadScope;
@@ -35,17 +36,19 @@ public final class ReceiverValues {
 
     private static final String DENIED = "deniedValue";
 
-    /** Those of a receiver that gets none. */
+    /** The instance for a receiver that gets no values. */
     public static final ReceiverValues NONE = new ReceiverValues(new Carriers(), true);
+
+    private static final Optional<Map<String, String>> NO_VALUES = Optional.of(Map.of());
 
     private final List<CarrierBean> carriers;
     private final RequestScope.Around request;
     private final boolean shared;
 
-    /** The values of a message or call, and its sender. */
-    private record Sent(Map<String, String> values, Optional<String> user, Set<String> roles) {
+    /** The headers of a message or call, and its sender. */
+    private record Sent(Headers headers, Optional<String> user, Set<String> roles) {
         Sent(Headers headers) {
-            this(headers.carried(), headers.principal(), headers.roles());
+            this(headers, headers.principal(), headers.roles());
         }
     }
 
@@ -94,10 +97,7 @@ public final class ReceiverValues {
     public Callable<?> around(RpcContext call, Callable<?> work) {
         return carriers.isEmpty()
                 ? work
-                : around(
-                        new Sent(call.headers().carried(), call.principal(), call.roles()),
-                        shared,
-                        work);
+                : around(new Sent(call.headers(), call.principal(), call.roles()), shared, work);
     }
 
     /** Returns work that runs with values which another thread has captured. */
@@ -105,7 +105,7 @@ public final class ReceiverValues {
         return () -> request.call(() -> restored(captured, work));
     }
 
-    /** Returns the work for a batch, whose messages have the same {@link #ofBatch} values. */
+    /** Returns the work for a batch of one message, or of some with equal {@link #ofBatch}. */
     public Callable<?> aroundBatch(List<? extends Delivery<?>> batch, Callable<?> work) {
         if (carriers.isEmpty()) {
             return work;
@@ -113,70 +113,94 @@ public final class ReceiverValues {
         return () ->
                 request.call(
                         () -> {
-                            batch.forEach(one -> admit(new Sent(one.headers()), shared));
-                            return restored(ofBatch(batch.getFirst()), work);
+                            Map<String, String> values = Map.of();
+                            for (Delivery<?> delivery : batch) {
+                                values = admit(new Sent(delivery.headers()), shared);
+                            }
+                            return restored(required(values), work);
                         });
     }
 
-    /** Returns the values that a message must share with the others of its batch. */
-    public Map<String, String> ofBatch(Delivery<?> delivery) {
+    /**
+     * Returns the values that a message must share with the others of its batch; empty if it lacks
+     * one, and so has to run alone.
+     */
+    public Optional<Map<String, String>> ofBatch(Delivery<?> delivery) {
         if (carriers.isEmpty() || shared) {
-            return Map.of();
+            return NO_VALUES;
         }
-        Map<String, String> values = new HashMap<>(delivery.headers().carried());
-        values.keySet()
-                .removeIf(
-                        name ->
+        Map<String, String> values = required(delivery.headers().carried());
+        return Optional.of(values)
+                .filter(
+                        any ->
                                 carriers.stream()
-                                        .noneMatch(one -> one.required && one.name.equals(name)));
-        return values;
+                                        .allMatch(
+                                                one ->
+                                                        !one.required
+                                                                || values.containsKey(one.name)));
+    }
+
+    private Map<String, String> required(Map<String, String> values) {
+        Map<String, String> required = new HashMap<>();
+        for (CarrierBean carrier : carriers) {
+            String value = values.get(carrier.name);
+            if (carrier.required && !shared && value != null) {
+                required.put(carrier.name, value);
+            }
+        }
+        return required;
     }
 
     private Callable<?> around(Sent sent, boolean optional, Callable<?> work) {
-        return () ->
-                request.call(
-                        () -> {
-                            admit(sent, optional);
-                            return restored(sent.values(), work);
-                        });
+        return () -> request.call(() -> restored(admit(sent, optional), work));
     }
 
-    private void admit(Sent sent, boolean optional) {
+    /** Returns the values with which a message or call may run. */
+    private Map<String, String> admit(Sent sent, boolean optional) {
+        Map<String, String> values = new HashMap<>(sent.headers().carried());
         for (CarrierBean carrier : carriers) {
-            String value = sent.values().get(carrier.name);
-            if (value == null) {
-                if (carrier.required && !optional) {
+            String value = values.get(carrier.name);
+            if (value == null && carrier.required && !optional) {
+                value = carrier.ifMissing(sent.headers());
+                if (value == null) {
                     throw unfit(
                             carrier,
-                            "is missing, and %s requires it; send it, or give the receiver @MpregShared"
-                                    .formatted(carrier.className()));
+                            "is missing, and %s requires it. Send the header %s, supply it in the carrier's ifMissing, or give the receiver @MpregShared"
+                                    .formatted(
+                                            carrier.className(), Headers.CARRIED + carrier.name));
                 }
-                continue;
+                values.put(carrier.name, value);
             }
-            Optional<String> flaw = CarriedValues.flaw(value);
-            if (flaw.isPresent()) {
-                throw unfit(carrier, flaw.get());
+            if (value != null) {
+                check(carrier, value, sent);
             }
-            if (!carrier.accepts(value, sent.user(), sent.roles())) {
-                throw MpregException.of(
-                        ErrorCode.FORBIDDEN,
-                        "%s may not use the value '%s' of '%s'"
-                                .formatted(
-                                        sent.user()
-                                                .map(user -> "user '" + user + "'")
-                                                .orElse("a sender without a user"),
-                                        value,
-                                        carrier.name),
-                        Map.of("type", CallDenial.TYPE, DENIED, carrier.name));
-            }
+        }
+        return values;
+    }
+
+    private static void check(CarrierBean carrier, String value, Sent sent) {
+        Optional<String> flaw = CarriedValues.flaw(value);
+        if (flaw.isPresent()) {
+            throw unfit(carrier, flaw.get());
+        }
+        if (!carrier.accepts(value, sent.user(), sent.roles())) {
+            String sender =
+                    sent.user()
+                            .map(user -> "user '" + user + "'")
+                            .orElse("a sender without a user");
+            throw MpregException.of(
+                    ErrorCode.FORBIDDEN,
+                    "%s may not use the value '%s' of '%s'".formatted(sender, value, carrier.name),
+                    Map.of("type", CallDenial.TYPE, DENIED, carrier.name));
         }
     }
 
+    /* To a caller, it is like an argument that does not fit. */
     private static MpregException unfit(CarrierBean carrier, String predicate) {
         return MpregException.of(
                 ErrorCode.BAD_REQUEST,
                 "the carried value '" + carrier.name + "' " + predicate,
-                Map.of(UNFIT, carrier.name));
+                Map.of(UNFIT, carrier.name, UnreadableArguments.TYPE, true));
     }
 
     /* From now on its carrier alone says what a restored value is, so the thread stops passing it on. */

@@ -157,11 +157,7 @@ final class InjectedRpc implements RpcClient, FlowHost {
             return rpc(function).call(function, args);
         }
         RpcRequest request = RpcRequest.of(Command.of(CallCodec.COMMAND, function, args));
-        return rpc(function).execute(captured(request)).result(CallCodec.COMMAND);
-    }
-
-    private RpcRequest captured(RpcRequest request) {
-        return values.onto(request, codec());
+        return rpc(function).execute(values.onto(request)).result(CallCodec.COMMAND);
     }
 
     @Override
@@ -182,7 +178,7 @@ final class InjectedRpc implements RpcClient, FlowHost {
 
     @Override
     public RpcResult execute(RpcRequest given) {
-        RpcRequest request = captured(given);
+        RpcRequest request = values.onto(given);
         return node.startup().isRunning()
                 ? node.startup().calling(addresses(request), () -> rpc(request).execute(request))
                 : rpc(request).execute(request);
@@ -191,12 +187,12 @@ final class InjectedRpc implements RpcClient, FlowHost {
     @Override
     public CompletionStage<RpcResult> executeAsync(RpcRequest request) {
         noteStart(request);
-        return rpc(request).executeAsync(captured(request));
+        return rpc(request).executeAsync(values.onto(request));
     }
 
     @Override
     public String submit(RpcRequest given) {
-        RpcRequest request = captured(given);
+        RpcRequest request = values.onto(given);
         noteStart(request);
         if (joining.joins(request.transactions(), request)) {
             return joining.defer(
@@ -276,7 +272,7 @@ final class InjectedRpc implements RpcClient, FlowHost {
                 : joining.async(
                         EarlyDeclarer.TOPICS,
                         () -> submit(request),
-                        () -> rpc(request).submitAsync(captured(request)));
+                        () -> rpc(request).submitAsync(values.onto(request)));
     }
 
     @Override

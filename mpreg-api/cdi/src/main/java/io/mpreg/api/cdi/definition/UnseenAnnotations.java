@@ -138,9 +138,9 @@ public final class UnseenAnnotations {
         return List.copyOf(warnings);
     }
 
-    /* The server's own beans do not see MPREG's annotations. */
+    /** Returns false for a class of the server, which does not see MPREG's annotations. */
     @SuppressWarnings("ReferenceEquality") // the same instance
-    private static boolean isOfApplication(Class<?> type) {
+    public static boolean isOfApplication(Class<?> type) {
         ClassLoader own = MpregConsumer.class.getClassLoader();
         try {
             return !type.getName().startsWith("io.mpreg.api.")

@@ -42,7 +42,11 @@ public record KeyExpression(List<Part> parts) {
         }
     }
 
-    private record Placeholder(int parameter, ValuePath path) implements Part {
+    private record Placeholder(int parameter, ValuePath path, boolean carried) implements Part {
+        Placeholder(int parameter, ValuePath path) {
+            this(parameter, path, false);
+        }
+
         @Override
         public String text(@Nullable Object[] arguments, Function<@Nullable Object, String> form) {
             return form.apply(path.of(arguments[parameter]));
@@ -143,7 +147,8 @@ public record KeyExpression(List<Part> parts) {
                         .noneMatch(one -> one.getName().equals(CARRIED))) {
             return new Placeholder(
                     method.getParameterCount(),
-                    new ValuePath("{" + path + "}", steps.subList(1, 2)));
+                    new ValuePath("{" + path + "}", steps.subList(1, 2)),
+                    true);
         }
         int parameter = parameter(steps.get(0), method);
         ValuePath values = new ValuePath("{" + path + "}", steps.subList(1, steps.size()));
@@ -177,15 +182,16 @@ public record KeyExpression(List<Part> parts) {
         throw new IllegalArgumentException("it has no parameter '" + name + "'");
     }
 
-    /** Returns the names of the carried values that an expression of a method uses. */
-    public List<String> carried(Method method) {
-        return parts.stream()
+    /** Returns the names of the carried values in some expressions. */
+    public static List<String> carried(List<KeyExpression> expressions) {
+        return expressions.stream()
+                .flatMap(expression -> expression.parts.stream())
                 .flatMap(
                         part ->
-                                part instanceof Placeholder at
-                                                && at.parameter() == method.getParameterCount()
+                                part instanceof Placeholder at && at.carried()
                                         ? at.path().steps().stream()
                                         : Stream.empty())
+                .distinct()
                 .toList();
     }
 

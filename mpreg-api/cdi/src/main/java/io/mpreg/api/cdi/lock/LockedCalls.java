@@ -98,9 +98,7 @@ public final class LockedCalls {
     /** Notes the carried values in the names of the locks. */
     public void addTo(CarrierChecks checks) {
         methods.forEach(
-                (method, locked) ->
-                        checks.key(
-                                MpregLocked.class, method, locked.name().carried(method), false));
+                (method, locked) -> checks.key(MpregLocked.class, method, locked.carried(), false));
     }
 
     /** Returns the methods with a lock. */
@@ -144,7 +142,9 @@ public final class LockedCalls {
             LockedMethod method, Method member, @Nullable Object[] arguments, Locked work)
             throws Exception {
         LockSpec spec =
-                method.spec(node.carriers().forKeys(arguments), node.application().settings());
+                method.spec(
+                        node.carriers().forKeys(arguments, method.carried()),
+                        node.application().settings());
         List<Object> ofThread = List.of(Thread.currentThread(), spec.name());
         List<Object> ofTransaction = List.of(this, spec.name());
         Grant grant =

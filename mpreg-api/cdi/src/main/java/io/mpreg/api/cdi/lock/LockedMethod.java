@@ -14,16 +14,23 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A method with {@link MpregLocked}.
  *
+ * @param carried the names of the carried values in its name
  * @param terms its times, under a sample of its names
  * @param leavesThread whether Fault Tolerance runs it on another thread
  */
 record LockedMethod(
-        String place, KeyExpression name, LockSpec terms, boolean ownTtl, boolean leavesThread) {
+        String place,
+        KeyExpression name,
+        List<String> carried,
+        LockSpec terms,
+        boolean ownTtl,
+        boolean leavesThread) {
 
     private static final int MAX_NAME = 200;
     private static final int KEPT_OF_LONG_NAME = 64;
@@ -55,6 +62,7 @@ record LockedMethod(
         return new LockedMethod(
                 DefinitionErrors.name(method),
                 name,
+                KeyExpression.carried(List.of(name)),
                 ownTtl ? terms.ttl(duration("ttl", annotation.ttl())) : terms,
                 ownTtl,
                 leavesThread);

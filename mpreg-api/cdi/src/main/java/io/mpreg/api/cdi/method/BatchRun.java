@@ -87,12 +87,12 @@ final class BatchRun {
                 return Optional.empty();
             }
             try {
-                return Optional.of(
-                        new Company(
-                                calls.method()
-                                        .guard()
-                                        .admit(delivery.headers(), calls.node().callers()),
-                                calls.values().ofBatch(delivery)));
+                Identity sender =
+                        calls.method().guard().admit(delivery.headers(), calls.node().callers());
+                Optional<Map<String, String>> values = calls.values().ofBatch(delivery);
+                return values.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new Company(sender, values.get()));
             } catch (RuntimeException reportedByItsOwnCall) {
                 return Optional.empty();
             }

@@ -42,6 +42,7 @@ import io.mpreg.wire.rpc.StepHandler;
 import io.mpreg.wire.rpc.StepTry;
 import io.mpreg.wire.rpc.ThrownFailures;
 import io.mpreg.wire.rpc.TriggeredCalls;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -390,10 +391,11 @@ final class FunctionCalls {
         }
         if (message.isPresent() && ReceiverValues.isUnfit(cause)) {
             receiver.failed(cause);
-            FunctionFailure fault = ThrownFailures.of(cause);
             return new ReportedFailure(
                     new FunctionFailure(
-                            FunctionFailure.Kind.REFUSAL, fault.message(), fault.types()));
+                            FunctionFailure.Kind.REFUSAL,
+                            ThrownFailures.message(cause),
+                            List.of(ErrorCode.BAD_REQUEST.id())));
         }
         if (message.isPresent() && running.isStarting() && !CallDenial.is(failure)) {
             return lost("is still starting", failure);

@@ -230,8 +230,9 @@ record FunctionMethod(
         if (carriers.isEmpty() || isShared()) {
             return Optional.empty();
         }
-        if (carriers.checksSenders()) {
-            return Optional.of("callers whom a carrier does not accept. Use @MpregCached instead");
+        if (carriers.looksAtCalls()) {
+            return Optional.of(
+                    "callers for whom no carrier was asked accepts or ifMissing. Use @MpregCached instead");
         }
         return Optional.of("callers with other carried values. Upgrade the node")
                 .filter(any -> !CarriedValues.areKnownTo(client.node().version()));

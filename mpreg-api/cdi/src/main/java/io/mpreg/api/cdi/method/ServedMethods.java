@@ -125,6 +125,13 @@ public final class ServedMethods {
         found.stream()
                 .filter(one -> asynchronous.contains(one.signature().method()) && !one.isShared())
                 .forEach(one -> checks.asynchronous(one.signature().method()));
+        found.stream()
+                .filter(
+                        one ->
+                                one instanceof ConsumerMethod consumer
+                                        && consumer.input().batch().isPresent()
+                                        && !one.isShared())
+                .forEach(one -> checks.batch(one.signature().method()));
     }
 
     /** Returns the mistakes that only some editions refuse. */

@@ -94,7 +94,7 @@ class OpenApiFormsTest {
                 arguments("ScheduleDefinition", without(ScheduleForms.SPEC.names(), "schedule")),
                 arguments("Schedule", with(ScheduleForms.INFO, "bytes", "may")),
                 arguments("Workflow", with(WorkflowForms.INFO, "cause")),
-                arguments("WorkflowGraph", with(WorkflowForms.REPORT, "stages", "may")),
+                arguments("WorkflowGraph", with(WorkflowForms.REPORT, "carried", "stages", "may")),
                 arguments("WorkflowStages", WorkflowForms.STAGES_FORM.names()),
                 arguments("WorkflowStage", Form.of(WorkflowStages.Summary.class).names()),
                 arguments("WorkflowChild", Form.of(WorkflowStages.Child.class).names()),

@@ -88,7 +88,10 @@ public record StoredCall(
                                         .delivery(Guarantee.FIRE_AND_FORGET));
         object.put(
                 "digest",
-                FlowFields.digest(request.headers()).orElseGet(() -> CallWriter.digest(object)));
+                FlowFields.withValues(
+                        FlowFields.digest(request.headers())
+                                .orElseGet(() -> CallWriter.digest(object)),
+                        request.headers()));
         object.put("since", now);
         moment.ifPresent(
                 at -> {

@@ -20,16 +20,18 @@ public class EclipseLinkInvoices implements Invoices {
 
     @Override
     public void add(String text) {
-        ofTenant(byColumn).persist(new Invoice(text));
-        ofTenant(bySchema).persist(new OwnInvoice(text));
+        ofTenant(byColumn).persist(new EclipseLinkColumnRow(text));
+        ofTenant(bySchema).persist(new EclipseLinkSchemaRow(text));
     }
 
     @Override
     public String count() {
-        return ofTenant(byColumn).createQuery("SELECT COUNT(i) FROM Invoice i").getSingleResult()
+        return ofTenant(byColumn)
+                        .createQuery("SELECT COUNT(i) FROM EclipseLinkColumnRow i")
+                        .getSingleResult()
                 + " and "
                 + ofTenant(bySchema)
-                        .createQuery("SELECT COUNT(i) FROM OwnInvoice i")
+                        .createQuery("SELECT COUNT(i) FROM EclipseLinkSchemaRow i")
                         .getSingleResult();
     }
 

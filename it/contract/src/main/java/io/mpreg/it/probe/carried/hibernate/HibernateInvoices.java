@@ -16,14 +16,15 @@ public class HibernateInvoices implements Invoices {
 
     @Override
     public void add(String text) {
-        byColumn.persist(new Invoice(text));
-        bySchema.persist(new OwnInvoice(text));
+        byColumn.persist(new HibernateColumnRow(text));
+        bySchema.persist(new HibernateSchemaRow(text));
     }
 
     @Override
     public String count() {
-        return byColumn.createQuery("SELECT COUNT(i) FROM Invoice i").getSingleResult()
+        return byColumn.createQuery("SELECT COUNT(i) FROM HibernateColumnRow i").getSingleResult()
                 + " and "
-                + bySchema.createQuery("SELECT COUNT(i) FROM OwnInvoice i").getSingleResult();
+                + bySchema.createQuery("SELECT COUNT(i) FROM HibernateSchemaRow i")
+                        .getSingleResult();
     }
 }

@@ -13,12 +13,12 @@ import org.eclipse.persistence.annotations.TenantTableDiscriminatorType;
 @Table(name = "own_invoices")
 @Multitenant(MultitenantType.TABLE_PER_TENANT)
 @TenantTableDiscriminator(type = TenantTableDiscriminatorType.SCHEMA)
-public class OwnInvoice {
+public class EclipseLinkSchemaRow {
     @Id String text = "";
 
-    protected OwnInvoice() {}
+    protected EclipseLinkSchemaRow() {}
 
-    OwnInvoice(String text) {
+    EclipseLinkSchemaRow(String text) {
         this.text = text;
     }
 }

@@ -11,12 +11,12 @@ import org.eclipse.persistence.annotations.TenantDiscriminatorColumn;
 @Table(name = "invoices")
 @Multitenant
 @TenantDiscriminatorColumn(name = "tenant")
-public class Invoice {
+public class EclipseLinkColumnRow {
     @Id String text = "";
 
-    protected Invoice() {}
+    protected EclipseLinkColumnRow() {}
 
-    Invoice(String text) {
+    EclipseLinkColumnRow(String text) {
         this.text = text;
     }
 }

@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 /** An invoice in the table of all tenants. */
 @Entity
 @Table(name = "invoices", schema = "PUBLIC")
-public class Invoice {
+public class HibernateColumnRow {
     @Id String text = "";
 
     @TenantId @Nullable String tenant;
 
-    protected Invoice() {}
+    protected HibernateColumnRow() {}
 
-    Invoice(String text) {
+    HibernateColumnRow(String text) {
         this.text = text;
     }
 }

@@ -7,12 +7,12 @@ import jakarta.persistence.Table;
 /** An invoice in its tenant's schema. */
 @Entity
 @Table(name = "own_invoices")
-public class OwnInvoice {
+public class HibernateSchemaRow {
     @Id String text = "";
 
-    protected OwnInvoice() {}
+    protected HibernateSchemaRow() {}
 
-    OwnInvoice(String text) {
+    HibernateSchemaRow(String text) {
         this.text = text;
     }
 }
