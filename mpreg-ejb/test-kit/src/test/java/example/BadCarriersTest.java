@@ -21,6 +21,7 @@ import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.SubscriptionSpec;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -301,7 +302,7 @@ class BadCarriersTest extends TenantFixture {
     }
 
     @Test
-    void aCarrierThatFailsToClearRepeatsNothingAndTheOthersAreCleared() {
+    void aCarrierThatFailsToClearFailsNoCall() {
         Moody.FAILS.set("clear");
         start(1, Moody.class, CarriedMessagesTest.Work.class);
 
@@ -332,13 +333,40 @@ class BadCarriersTest extends TenantFixture {
         assertThat(deadLetters())
                 .singleElement()
                 .asString()
-                .contains("sender denied", "may not use the value 'closed' of 'tenant'");
+                .contains("may not use the value 'closed' of 'tenant'");
         assertRefused(
                 ErrorCode.FORBIDDEN,
                 "may not use the value 'closed'",
                 () -> as("closed", mpreg -> mpreg.rpc().call("quote")));
         assertThat(SEEN).isEmpty();
         assertThat(warnings).anyMatch(line -> line.matches("cacheFor of .*quote.* is refused.*"));
+    }
+
+    @Test
+    void noDurableReceiverLosesAMessageWithADeniedValue() {
+        Moody.FAILS.set("");
+        start(1, Moody.class, CarriedMessagesTest.Receivers.class);
+        desk().withoutRequest()
+                .topics()
+                .subscribe(
+                        SubscriptionSpec.of("news").durable("registered").persistent(true),
+                        String.class,
+                        message -> SEEN.add("registered"));
+
+        as(
+                "closed",
+                mpreg ->
+                        mpreg.topics()
+                                .publish(
+                                        Publication.on("news")
+                                                .payload("x")
+                                                .guarantee(Guarantee.AT_LEAST_ONCE)));
+
+        assertThat(SEEN).isEmpty();
+        assertThat(deadLetters())
+                .hasSize(5)
+                .allMatch(text -> text.contains("may not use the value 'closed'"))
+                .allMatch(text -> text.endsWith(" after 1"));
     }
 
     @ApplicationScoped

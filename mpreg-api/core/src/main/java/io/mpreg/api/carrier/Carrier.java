@@ -52,8 +52,8 @@ public interface Carrier {
     }
 
     /**
-     * Returns whether a sender may use a value. If not, the receiver does not run, as for a sender
-     * without its roles. By default, whoever may send can choose any value.
+     * Returns whether a sender may use a value. If not, the receiver does not run, as without a
+     * required value. By default, whoever may send can choose any value.
      *
      * @param user the authenticated sender; empty for an anonymous one, and for an application that
      *     acts as no user

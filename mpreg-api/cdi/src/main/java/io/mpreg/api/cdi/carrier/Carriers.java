@@ -131,7 +131,10 @@ public final class Carriers {
         CarriedValues.check(values);
         for (CarrierBean carrier : all) {
             if (carrier.required && !values.containsKey(carrier.name)) {
-                throw missing(carrier, "nothing is sent", ", or give it with Headers.withCarried");
+                throw missing(
+                        carrier,
+                        "nothing is sent",
+                        ". Outside a request, give it with Headers.withCarried");
             }
         }
         return headers;
@@ -140,7 +143,7 @@ public final class Carriers {
     private static MpregRequestException missing(CarrierBean carrier, String effect, String more) {
         return MpregRequestException.field(
                 "carried." + carrier.name,
-                "%s, because the value is required and %s finds none on this thread. Startup code, a scheduled method and a thread of your own must set it%s"
+                "%s, because the value is required and %s finds none on this thread%s"
                         .formatted(effect, carrier.className(), more));
     }
 

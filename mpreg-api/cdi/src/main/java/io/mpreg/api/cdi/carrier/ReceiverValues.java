@@ -7,7 +7,6 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.bean.RequestScope;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.rpc.RpcContext;
-import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.UnreadableArguments;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.trace.CarriedValues;
@@ -31,10 +30,8 @@ public final class ReceiverValues {
 
     private static final System.Logger LOG = System.getLogger(ReceiverValues.class.getName());
 
-    /** The detail that marks the failure for a missing or invalid value. */
+    /** The detail that marks the failure for a missing, invalid or denied value. */
     private static final String UNFIT = "unfitValue";
-
-    private static final String DENIED = "deniedValue";
 
     /** The instance for a receiver that gets no values. */
     public static final ReceiverValues NONE = new ReceiverValues(new Carriers(), true);
@@ -69,15 +66,11 @@ public final class ReceiverValues {
         this(carriers, work -> carriers.requests().call(work), shared);
     }
 
-    /** Returns whether a failure is the refusal of a call for a missing or invalid value. */
+    /**
+     * Returns whether a failure is the refusal of a call for a missing, invalid or denied value.
+     */
     public static boolean isUnfit(Throwable failure) {
         return failure instanceof MpregException typed && typed.details().containsKey(UNFIT);
-    }
-
-    /** Returns whether a failure is that refusal, or the denial of a value's sender. */
-    public static boolean isRefusal(Throwable failure) {
-        return isUnfit(failure)
-                || (failure instanceof MpregException typed && typed.details().containsKey(DENIED));
     }
 
     public Callable<?> around(Delivery<?> delivery, Callable<?> work) {
@@ -191,7 +184,7 @@ public final class ReceiverValues {
             throw MpregException.of(
                     ErrorCode.FORBIDDEN,
                     "%s may not use the value '%s' of '%s'".formatted(sender, value, carrier.name),
-                    Map.of("type", CallDenial.TYPE, DENIED, carrier.name));
+                    Map.of(UNFIT, carrier.name));
         }
     }
 

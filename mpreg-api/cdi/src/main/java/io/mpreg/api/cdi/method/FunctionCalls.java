@@ -389,13 +389,9 @@ final class FunctionCalls {
         if (running.isStopping() && !CallDenial.is(failure)) {
             return lost("has stopped during the call", failure);
         }
-        if (message.isPresent() && ReceiverValues.isUnfit(cause)) {
-            receiver.failed(cause);
-            return new ReportedFailure(
-                    new FunctionFailure(
-                            FunctionFailure.Kind.REFUSAL,
-                            ThrownFailures.message(cause),
-                            List.of(ErrorCode.BAD_REQUEST.id())));
+        if (cause instanceof MpregException unfit && ReceiverValues.isUnfit(unfit)) {
+            receiver.failed(unfit);
+            return reportedOfValue(unfit, message.isPresent());
         }
         if (message.isPresent() && running.isStarting() && !CallDenial.is(failure)) {
             return lost("is still starting", failure);
@@ -415,6 +411,17 @@ final class FunctionCalls {
         return outage == Outage.NONE || outage == Outage.CALL_REFUSED
                 ? null
                 : lost(outage.predicate(), failure);
+    }
+
+    /* A refusal makes a dead letter at once. */
+    private static Exception reportedOfValue(MpregException unfit, boolean ofMessage) {
+        String text = ThrownFailures.message(unfit);
+        if (ofMessage) {
+            return new ReportedFailure(
+                    new FunctionFailure(
+                            FunctionFailure.Kind.REFUSAL, text, List.of(unfit.code().id())));
+        }
+        return unfit.code() == ErrorCode.FORBIDDEN ? CallDenial.of(text) : unfit;
     }
 
     /* What keeps this provider from beginning need not hinder another, unless it is a lock. */

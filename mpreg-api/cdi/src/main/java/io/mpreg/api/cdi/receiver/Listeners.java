@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.receiver;
 
+import io.mpreg.api.Message;
 import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.carrier.Carriers;
@@ -18,6 +19,7 @@ import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.client.Receiver;
+import io.mpreg.wire.topic.KeptListener;
 import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.Objects;
@@ -96,7 +98,7 @@ public final class Listeners {
                 transactions.callClean(values.around(delivery, call));
                 receiver.worked();
             } catch (Exception e) {
-                if (ReceiverValues.isRefusal(e)) {
+                if (ReceiverValues.isUnfit(e)) {
                     // The listener has not run, and so cannot settle it.
                     failed.settle(delivery, e);
                     return;
@@ -133,13 +135,27 @@ public final class Listeners {
 
     private <T> MessageListener<T> watched(
             MessageListener<T> listener, SubscriberCalls calls, ReceiverValues values) {
-        return message -> {
-            Callable<?> call =
-                    () -> {
-                        listener.onMessage(message);
-                        return null;
-                    };
-            calls.deliver(message.id(), () -> transactions.callClean(values.around(message, call)));
+        return new KeptListener<>() {
+            @Override
+            public void onMessage(Message<T> message) throws Exception {
+                Callable<?> call =
+                        () -> {
+                            listener.onMessage(message);
+                            return null;
+                        };
+                calls.deliver(
+                        message.id(), () -> transactions.callClean(values.around(message, call)));
+            }
+
+            @Override
+            public void onKept(Message<T> message) throws Exception {
+                onMessage(message);
+            }
+
+            @Override
+            public boolean isFinal(Throwable failure) {
+                return ReceiverValues.isUnfit(failure);
+            }
         };
     }
 
