@@ -10,6 +10,7 @@ import jakarta.enterprise.context.ContextNotActiveException;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -77,8 +78,10 @@ final class CarrierBean {
         }
     }
 
-    private static @Nullable String present(@Nullable Optional<String> value) {
-        return value == null || value.isEmpty() || value.get().isBlank() ? null : value.get();
+    /* A carrier that returns null instead of an empty Optional has no value either. */
+    private static @Nullable String present(Optional<String> returned) {
+        String value = Objects.requireNonNullElse(returned, Optional.<String>empty()).orElse("");
+        return value.isBlank() ? null : value;
     }
 
     private MpregException failure(String verb, RuntimeException cause) {
