@@ -1,7 +1,8 @@
 package io.mpreg.engine.admin.resource;
 
 import io.mpreg.engine.admin.inquiry.Inquiry;
-import io.mpreg.engine.rpc.v050.OlderKeepers;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.ReleaseLevel;
 import io.mpreg.wire.trace.CarriedValues;
 import java.util.Map;
 
@@ -19,7 +20,11 @@ final class WantedValues {
     /** Refuses a search for values while a queue's holder may be of 0.5.0, and would list all. */
     static void requireHeeded(Inquiry in) {
         if (!of(in).isEmpty()) {
-            in.node().cluster().ifPresent(one -> OlderKeepers.requireValues(one.releaseGate()));
+            in.node()
+                    .cluster()
+                    .map(Cluster::releaseGate)
+                    .ifPresent(
+                            gate -> gate.require(ReleaseLevel.V0_6, "a search by carried values"));
         }
     }
 }
