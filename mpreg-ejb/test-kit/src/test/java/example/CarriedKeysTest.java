@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -74,7 +75,7 @@ class CarriedKeysTest extends TenantFixture {
         return cluster.beans(Prices.class).getFirst();
     }
 
-    private <T> T ask(String tenant, Supplier<T> question) {
+    private <T> T ask(@Nullable String tenant, Supplier<T> question) {
         List<T> answer = new ArrayList<>();
         as(tenant, mpreg -> answer.add(question.get()));
         return answer.getFirst();
@@ -144,7 +145,7 @@ class CarriedKeysTest extends TenantFixture {
                         () -> prices().price("tea"),
                         () -> prices().change("tea", new CompletableFuture<>()),
                         prices()::heldLocks)) {
-            assertThatThrownBy(() -> as(null, mpreg -> call.get()))
+            assertThatThrownBy(() -> ask(null, call))
                     .hasMessageStartingWith("carried.tenant: the method is not called");
         }
         assertThat(SEEN).isEmpty();
