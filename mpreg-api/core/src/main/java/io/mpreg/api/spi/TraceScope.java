@@ -2,6 +2,7 @@ package io.mpreg.api.spi;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.monitor.TraceContext;
+import io.mpreg.wire.trace.CarriedHeaders;
 import io.mpreg.wire.trace.CarriedValues;
 import io.mpreg.wire.trace.ThreadScope;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,15 @@ public final class TraceScope extends ThreadScope.Traced {
                 : of(
                         ThreadScope.carrying(correlation, CarriedValues.in(headers.values())),
                         TraceContext.in(headers.values()).orElse(null));
+    }
+
+    /**
+     * Adds the carried values of the message or call that the calling thread handles.
+     *
+     * @since 0.6
+     */
+    public static Headers passOn(Headers given) {
+        return CarriedHeaders.ofThread(given);
     }
 
     /** Returns the context of OpenTelemetry's current span, or else that of the thread's value. */

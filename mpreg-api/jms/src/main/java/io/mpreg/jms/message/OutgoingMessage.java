@@ -5,12 +5,12 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.spi.TraceScope;
 import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.jms.destination.Destinations;
 import io.mpreg.jms.destination.MpregDestination;
 import io.mpreg.jms.error.JmsErrors;
-import io.mpreg.wire.trace.CarriedHeaders;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -77,7 +77,7 @@ public final class OutgoingMessage {
         own.properties().values().forEach((name, value) -> putProperty(name, value, headers));
         stamp(message, to, used);
         return new OutgoingMessage(
-                target, used, body.payload(), CarriedHeaders.ofThread(Headers.ofTyped(headers)));
+                target, used, body.payload(), TraceScope.passOn(Headers.ofTyped(headers)));
     }
 
     /* A field that has its default is left out. */

@@ -8,9 +8,11 @@ import static io.mpreg.jms.message.Transit.receive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.api.Correlation;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.spi.TraceScope;
 import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.jms.destination.MpregQueue;
@@ -63,6 +65,21 @@ class MappingTest {
         }
         assertThat(((MpregMessage) received).properties().names())
                 .containsExactly("JMSXDeliveryCount");
+    }
+
+    @Test
+    void aSendPassesOnTheCarriedValuesOfTheMessageThatItsThreadHandles() throws JMSException {
+        Headers handled = Headers.NONE.withCarried("tenant", "acme");
+
+        Object before = Correlation.enter(TraceScope.ofMessage(null, handled));
+        try {
+            assertThat(Transit.send(new MpregMessage()).headers().carried())
+                    .isEqualTo(Map.of("tenant", "acme"));
+        } finally {
+            Correlation.leave(before);
+        }
+
+        assertThat(Transit.send(new MpregMessage()).headers().carried()).isEmpty();
     }
 
     @Test
