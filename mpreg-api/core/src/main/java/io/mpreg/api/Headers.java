@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Headers headers = Headers.of("region", "eu").withTyped("amount", 250);
  * }</pre>
  *
+ * <p>Names that begin with {@code mpreg.} belong to MPREG.
+ *
  * <p><b>Threads.</b> Immutable.
  *
  * @param values the headers by name; names are case-sensitive
