@@ -71,7 +71,7 @@ public final class Workloads {
                             .on("liberty", StartMode.ARCHIVED)
                             .beside("kafka nats rabbitmq")
                             .takes("rounds seconds warm-up parts bytes in-flight messages")
-                            .takes("retained retained-bytes port"),
+                            .takes("ways retained retained-bytes port"),
                     WorkloadSpec.of("jms", JmsWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .beside("liberty-engine artemis")

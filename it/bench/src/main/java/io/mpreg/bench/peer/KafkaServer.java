@@ -25,6 +25,11 @@ public final class KafkaServer implements AutoCloseable {
             log.dirs=%3$s
             offsets.topic.replication.factor=1
             offsets.topic.num.partitions=1
+            share.coordinator.state.topic.replication.factor=1
+            share.coordinator.state.topic.min.isr=1
+            share.coordinator.state.topic.num.partitions=1
+            group.share.min.heartbeat.interval.ms=200
+            group.share.heartbeat.interval.ms=200
             group.initial.rebalance.delay.ms=0
             socket.send.buffer.bytes=-1
             socket.receive.buffer.bytes=-1

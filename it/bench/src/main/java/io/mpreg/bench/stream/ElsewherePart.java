@@ -62,7 +62,8 @@ final class ElsewherePart {
 
     private static double rate(NodeSpec node, int messages) throws Exception {
         Replay replay = new Replay(messages);
-        try (AutoCloseable reader = NodeStream.pages(RemoteOptions.to(node.webSocket()), replay)) {
+        try (AutoCloseable reader =
+                NodeStream.pages(RemoteOptions.to(node.webSocket()), NodeStream.NAME, replay)) {
             return replay.rate();
         }
     }

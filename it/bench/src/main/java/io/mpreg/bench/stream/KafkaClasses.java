@@ -20,17 +20,38 @@ record KafkaClasses(ClassLoader loader, String address) {
 
     /** Creates a topic of one partition. */
     void createTopic(String name, Map<String, String> settings) throws Exception {
-        Class<?> admins = type("clients.admin.Admin");
         Class<?> topics = type("clients.admin.NewTopic");
         Object topic =
                 topics.getConstructor(String.class, int.class, short.class)
                         .newInstance(name, 1, (short) 1);
         topics.getMethod("configs", Map.class).invoke(topic, settings);
+        administer("createTopics", Collection.class, List.of(topic));
+    }
+
+    /** Sets one value of a consumer group, which need not exist yet. */
+    void configureGroup(String group, String key, String value) throws Exception {
+        Class<?> kinds = type("common.config.ConfigResource$Type");
+        Class<?> entries = type("clients.admin.ConfigEntry");
+        Class<?> operations = type("clients.admin.AlterConfigOp$OpType");
+        Object resource =
+                type("common.config.ConfigResource")
+                        .getConstructor(kinds, String.class)
+                        .newInstance(kinds.getField("GROUP").get(null), group);
+        Object change =
+                type("clients.admin.AlterConfigOp")
+                        .getConstructor(entries, operations)
+                        .newInstance(
+                                entries.getConstructor(String.class, String.class)
+                                        .newInstance(key, value),
+                                operations.getField("SET").get(null));
+        administer("incrementalAlterConfigs", Map.class, Map.of(resource, List.of(change)));
+    }
+
+    private void administer(String method, Class<?> parameter, Object argument) throws Exception {
+        Class<?> admins = type("clients.admin.Admin");
         Method create = admins.getMethod("create", Map.class);
         try (AutoCloseable admin = client(all -> create.invoke(null, all), Map.of())) {
-            Object result =
-                    admins.getMethod("createTopics", Collection.class)
-                            .invoke(admin, List.of(topic));
+            Object result = admins.getMethod(method, parameter).invoke(admin, argument);
             ((Future<?>) result.getClass().getMethod("all").invoke(result)).get();
         }
     }

@@ -1,8 +1,12 @@
 package io.mpreg.bench.stream;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +16,7 @@ import java.util.function.IntConsumer;
 /** A topic of Kafka with one partition. Pages are a consumer to which the partition is assigned. */
 final class KafkaTopic implements MeasuredStream {
     private static final String BYTES = "org.apache.kafka.common.serialization.ByteArray";
-    private static final Duration POLL = Duration.ofMillis(100);
+    static final Duration POLL = Duration.ofMillis(100);
 
     /** Leaves the size of a socket's buffer to the operating system, as the other clients do. */
     private static final int SYSTEM_BUFFER = -1;
@@ -50,30 +54,61 @@ final class KafkaTopic implements MeasuredStream {
     private final AutoCloseable producer;
     private final Class<?> callbackType;
     private final Method send;
-    private final Object message;
+    private final Kind kind;
+    private final List<Object> messages = new ArrayList<>();
     private final Map<Confirmation, Object> callbacks = new HashMap<>();
 
-    KafkaTopic(KafkaClasses kafka, String name, boolean forced, Sizes sizes) throws Exception {
+    private int next;
+
+    enum Kind {
+        PLAIN,
+        /** Each batch is forced before it is confirmed. */
+        FORCED,
+        /** Its groups are share groups. */
+        SHARE,
+        /** Its records have keys and a header. */
+        KEYED
+    }
+
+    KafkaTopic(KafkaClasses kafka, String name, Kind kind, Sizes sizes) throws Exception {
+        this.kind = kind;
         this.kafka = kafka;
         this.name = name;
         kafka.createTopic(
                 name,
                 Map.of(
-                        "flush.messages", Long.toString(forced ? 1 : Long.MAX_VALUE),
+                        "flush.messages", Long.toString(kind == Kind.FORCED ? 1 : Long.MAX_VALUE),
                         "retention.bytes", Long.toString(sizes.retainBytes()),
                         "segment.bytes", Integer.toString(FILE_BYTES)));
         Class<?> records = kafka.type("clients.producer.ProducerRecord");
-        message =
-                records.getConstructor(String.class, Object.class)
-                        .newInstance(name, new byte[sizes.bytes()]);
+        prepare(records, new byte[sizes.bytes()]);
         callbackType = kafka.type("clients.producer.Callback");
         producer = kafka.client("clients.producer.KafkaProducer", PRODUCER);
         send = producer.getClass().getMethod("send", records, callbackType);
     }
 
+    private void prepare(Class<?> records, byte[] payload) throws ReflectiveOperationException {
+        Constructor<?> create = records.getConstructor(String.class, Object.class, Object.class);
+        if (kind != Kind.KEYED) {
+            messages.add(create.newInstance(name, null, payload));
+            return;
+        }
+        Method headers = records.getMethod("headers");
+        Method add = headers.getReturnType().getMethod("add", String.class, byte[].class);
+        for (int i = 0; i < KEYS; i++) {
+            Object message = create.newInstance(name, ("key-" + i).getBytes(UTF_8), payload);
+            add.invoke(headers.invoke(message), HEADER.getKey(), HEADER.getValue().getBytes(UTF_8));
+            messages.add(message);
+        }
+    }
+
     @Override
     public void send(Confirmation confirmation) throws ReflectiveOperationException {
-        send.invoke(producer, message, callbacks.computeIfAbsent(confirmation, this::callback));
+        next = (next + 1) % messages.size();
+        send.invoke(
+                producer,
+                messages.get(next),
+                callbacks.computeIfAbsent(confirmation, this::callback));
     }
 
     private Object callback(Confirmation confirmation) {
@@ -91,7 +126,10 @@ final class KafkaTopic implements MeasuredStream {
     }
 
     @Override
-    public AutoCloseable group(String group, IntConsumer arrived) {
+    public AutoCloseable group(String group, IntConsumer arrived) throws Exception {
+        if (kind == Kind.SHARE) {
+            return KafkaShareGroup.start(kafka, name, name + "-" + group, CONSUMER, arrived);
+        }
         Map<String, Object> settings = new HashMap<>(CONSUMER);
         settings.put("group.id", name + "-" + group);
         return poll(settings, "subscribe", name, arrived);

@@ -1,6 +1,7 @@
 package io.mpreg.bench.stream;
 
 import io.mpreg.bench.queue.Broker;
+import java.util.Map;
 import java.util.function.IntConsumer;
 
 /**
@@ -11,6 +12,12 @@ public interface MeasuredStream extends Broker {
 
     /** The size of a peer's files, so that its retention removes data during a run. */
     int FILE_BYTES = 128 << 20;
+
+    /** The ordering keys that the messages of a stream with keys have by turns. */
+    int KEYS = 100_000;
+
+    /** The name and the value of the header that each of those messages has. */
+    Map.Entry<String, String> HEADER = Map.entry("type", "order.placed");
 
     /** Starts the consumer of a new group, whose progress the server stores. */
     AutoCloseable group(String name, IntConsumer arrived) throws Exception;

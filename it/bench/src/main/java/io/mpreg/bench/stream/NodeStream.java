@@ -11,7 +11,9 @@ import io.mpreg.bench.queue.MpregBroker;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
+import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /** A stream of a node, used with the Java client. */
 final class NodeStream implements MeasuredStream {
@@ -22,25 +24,41 @@ final class NodeStream implements MeasuredStream {
 
     private final RemoteOptions node;
     private final RemoteMpregClient sender;
-    private final QueueMessage message;
+    private final String stream;
+    private final List<QueueMessage> messages;
+    private int next;
 
     NodeStream(String url, Sizes sizes) {
+        this(url, QueueSpec.builder(NAME), sizes, false);
+    }
+
+    NodeStream(String url, QueueSpec.Builder spec, Sizes sizes, boolean keyed) {
         node = RemoteOptions.to(url);
         sender = MpregClients.connect(node);
-        message = MpregBroker.message(sizes.bytes());
-        sender.queues().create(QueueSpec.builder(NAME).retainBytes(sizes.retainBytes()).build());
+        QueueMessage plain = MpregBroker.message(sizes.bytes());
+        QueueMessage typed = plain.header(HEADER.getKey(), HEADER.getValue());
+        messages =
+                keyed
+                        ? IntStream.range(0, KEYS)
+                                .mapToObj(i -> typed.orderingKey("key-" + i))
+                                .toList()
+                        : List.of(plain);
+        QueueSpec created = spec.retainBytes(sizes.retainBytes()).build();
+        stream = created.name();
+        sender.queues().create(created);
     }
 
     @Override
     public void send(Confirmation confirmation) {
-        MpregBroker.send(sender.queues(), NAME, message, confirmation);
+        next = (next + 1) % messages.size();
+        MpregBroker.send(sender.queues(), stream, messages.get(next), confirmation);
     }
 
     @Override
     public AutoCloseable group(String name, IntConsumer arrived) {
         RemoteMpregClient client = MpregClients.connect(node);
         ConsumerSpec spec =
-                ConsumerSpec.of(NAME).group(name).from(StreamPosition.FIRST).prefetch(PREFETCH);
+                ConsumerSpec.of(stream).group(name).from(StreamPosition.FIRST).prefetch(PREFETCH);
         Consumer consumer =
                 client.queues()
                         .<Payload>consume(
@@ -53,24 +71,24 @@ final class NodeStream implements MeasuredStream {
         return () -> {
             try (client) {
                 consumer.close();
-                client.queues().deleteGroup(NAME, name);
+                client.queues().deleteGroup(stream, name);
             }
         };
     }
 
     @Override
     public AutoCloseable pages(IntConsumer arrived) {
-        return pages(node, arrived);
+        return pages(node, stream, arrived);
     }
 
     /** Reads the stream through any node of its cluster. */
-    static AutoCloseable pages(RemoteOptions node, IntConsumer arrived) {
+    static AutoCloseable pages(RemoteOptions node, String stream, IntConsumer arrived) {
         return new ReaderThread(
                 wanted -> {
                     try (RemoteMpregClient client = MpregClients.connect(node)) {
                         StreamPosition from = StreamPosition.FIRST;
                         while (wanted.getAsBoolean()) {
-                            StreamPage page = client.queues().read(NAME, from, PAGE);
+                            StreamPage page = client.queues().read(stream, from, PAGE);
                             arrived.accept(page.messages().size());
                             from = StreamPosition.offset(page.next());
                         }

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.ToDoubleFunction;
 
 /** The parts that compare streams. In each round all subjects take their turn, MPREG first. */
 final class StreamRounds {
@@ -19,9 +19,6 @@ final class StreamRounds {
 
     private final List<StreamSubject> subjects;
     private final StreamSubject mpreg;
-
-    /** The subjects whose reading is measured; a force changes nothing about that. */
-    private final List<StreamSubject> readers;
 
     private final Options options;
     private final Lines lines;
@@ -63,26 +60,32 @@ final class StreamRounds {
         }
 
         void print() {
-            values.forEach(
-                    (subject, series) -> {
-                        Map<String, Object> all = new TreeMap<>(settings);
-                        all.putAll(subject.facts());
-                        if (subject.equals(mpreg)) {
-                            lines.result(name, series, all);
-                        } else {
-                            lines.peer(subject.name(), name, series, all);
-                        }
-                    });
+            values.keySet().forEach(subject -> print(name, subject));
         }
 
-        void printRatios(ToDoubleFunction<String> target) {
-            values.forEach(
-                    (subject, series) -> {
-                        if (!subject.equals(mpreg)) {
-                            String peer = subject.name();
-                            lines.ratio(name, peer, of(mpreg), series, target.applyAsDouble(peer));
-                        }
-                    });
+        private void print(String metric, StreamSubject subject) {
+            Map<String, Object> all = new TreeMap<>(settings);
+            all.putAll(subject.facts());
+            if (subject.name().startsWith(StreamSubject.MPREG)) {
+                lines.result(metric, of(subject), all);
+            } else {
+                lines.peer(subject.name(), metric, of(subject), all);
+            }
+        }
+
+        void print(Comparison comparison) {
+            String metric = comparison.prefix() + name;
+            Optional<StreamSubject> own = named(comparison.mpreg());
+            if (own.isEmpty()) {
+                return;
+            }
+            for (StreamSubject subject : subjectsOf(List.of(comparison))) {
+                print(metric, subject);
+                Double target = comparison.targets().get(subject.name());
+                if (target != null) {
+                    lines.ratio(metric, subject.name(), of(own.get()), of(subject), target);
+                }
+            }
         }
     }
 
@@ -94,12 +97,30 @@ final class StreamRounds {
             Map<String, Object> settings) {
         this.subjects = subjects;
         this.mpreg = subjects.get(0);
-        this.readers = subjects.stream().filter(one -> !one.name().endsWith("-forced")).toList();
         this.options = options;
         this.lines = lines;
         this.settings = settings;
         rounds = options.number("rounds", options.quick() ? 3 : 5);
         seconds = options.seconds("seconds", options.quick() ? 0.5 : 5);
+    }
+
+    /** Returns the subjects of those comparisons whose stream of MPREG takes part. */
+    private List<StreamSubject> subjectsOf(List<Comparison> comparisons) {
+        List<Comparison> made =
+                comparisons.stream().filter(one -> named(one.mpreg()).isPresent()).toList();
+        return subjects.stream()
+                .filter(subject -> made.stream().anyMatch(one -> one.has(subject.name())))
+                .toList();
+    }
+
+    private Optional<StreamSubject> named(String name) {
+        return subjects.stream().filter(subject -> subject.name().equals(name)).findAny();
+    }
+
+    /** The subjects of a product share their code, so the first warms most of it up. */
+    private double warmUpSeconds(StreamSubject subject) {
+        double seconds = WarmUp.seconds(options, subject.name());
+        return subject.name().contains("-") ? seconds / 3 : seconds;
     }
 
     /* A subject that does not force leaves a gigabyte to write, which would slow the next turn. */
@@ -110,7 +131,7 @@ final class StreamRounds {
     void warmUp() throws Exception {
         lines.progress("warming up");
         for (StreamSubject subject : subjects) {
-            subject.traffic().run(WarmUp.seconds(options, subject.name()));
+            subject.traffic().run(warmUpSeconds(subject));
         }
     }
 
@@ -122,23 +143,26 @@ final class StreamRounds {
         for (int round = 0; round < rounds; round++) {
             awaitDisk();
             queued.add(queue.run(seconds));
-            appended.round(subjects, subject -> subject.traffic().run(seconds));
+            appended.round(
+                    subjectsOf(Comparison.APPEND), subject -> subject.traffic().run(seconds));
         }
-        appended.print();
+        Comparison.APPEND.forEach(appended::print);
         lines.peer("queue", APPENDED, queued, settings);
-        appended.printRatios(peer -> 1);
         lines.ratio(APPENDED, "queue", appended.of(mpreg), queued, 1);
     }
 
     /** Gives the streams enough messages for a replay, and warms up their readers. */
     void fill(int messages) throws Exception {
         lines.progress("filling the streams, and warming up their readers");
-        for (StreamSubject subject : readers) {
+        List<StreamSubject> paging = subjectsOf(Comparison.BY_PAGES);
+        for (StreamSubject subject : subjectsOf(Comparison.BY_GROUP)) {
             subject.traffic().run(messages);
-            long end = System.nanoTime() + (long) (WarmUp.seconds(options, subject.name()) * 0.5e9);
+            long end = System.nanoTime() + (long) (warmUpSeconds(subject) * 0.5e9);
             do {
                 subject.replayByGroup(messages);
-                subject.replayByPages(messages);
+                if (paging.contains(subject)) {
+                    subject.replayByPages(messages);
+                }
             } while (System.nanoTime() - end < 0);
         }
     }
@@ -148,13 +172,13 @@ final class StreamRounds {
         Metric byGroup = new Metric("group_replay_per_s");
         Metric byPages = new Metric("page_replay_per_s");
         for (int round = 0; round < rounds; round++) {
-            byGroup.round(readers, subject -> subject.replayByGroup(messages));
-            byPages.round(readers, subject -> subject.replayByPages(messages));
+            byGroup.round(
+                    subjectsOf(Comparison.BY_GROUP), subject -> subject.replayByGroup(messages));
+            byPages.round(
+                    subjectsOf(Comparison.BY_PAGES), subject -> subject.replayByPages(messages));
         }
-        for (Metric metric : List.of(byGroup, byPages)) {
-            metric.print();
-            metric.printRatios(peer -> !peer.equals("kafka") ? 1 : metric == byPages ? 0.8 : 0.5);
-        }
+        Comparison.BY_GROUP.forEach(byGroup::print);
+        Comparison.BY_PAGES.forEach(byPages::print);
     }
 
     /** Measures the live traffic with and without a replay of the same stream. */
@@ -165,7 +189,7 @@ final class StreamRounds {
         Metric share = new Metric("live_share");
         for (int round = 0; round < rounds; round++) {
             share.round(
-                    readers,
+                    subjectsOf(Comparison.BY_PAGES),
                     subject -> {
                         alone.of(subject).add(subject.traffic().run(seconds));
                         awaitDisk();

@@ -1,5 +1,7 @@
 package io.mpreg.bench.stream;
 
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.bench.peer.KafkaServer;
 import io.mpreg.bench.peer.NatsServer;
 import io.mpreg.bench.peer.PeerFacts;
@@ -22,12 +24,16 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Starts the servers of one measurement; stops them in reverse order, and removes their data. */
 final class StreamSubjects implements AutoCloseable {
+    /** The choices of the setting {@code ways}. The subjects of the first always take part. */
+    static final List<String> WAYS = List.of("websocket", "unforced", "tcp", "keyed", "share");
+
     private static final String FORCED = "forced before it is confirmed";
     private static final String WRITTEN = "written, and left to the operating system";
     private static final String RABBIT_ADAPTERS = "io.mpreg.bench.stream.rabbitmq";
@@ -41,7 +47,11 @@ final class StreamSubjects implements AutoCloseable {
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final List<StreamSubject> subjects = new ArrayList<>();
 
-    StreamSubjects(Path root, Lines lines, Sizes sizes, int inFlight) {
+    private final List<String> ways;
+
+    /** Prepares the subjects of some {@link #WAYS}, beside the plain ones. */
+    StreamSubjects(Path root, Lines lines, Sizes sizes, int inFlight, List<String> ways) {
+        this.ways = ways;
         this.root = root;
         this.servers = new Servers(root);
         this.lines = lines;
@@ -53,7 +63,7 @@ final class StreamSubjects implements AutoCloseable {
         return List.copyOf(subjects);
     }
 
-    /** Adds a stream of MPREG. */
+    /** Adds the streams of MPREG, all on one server. */
     void mpreg(NodeSpec spec) throws Exception {
         lines.progress("starting " + spec.product().label());
         open.push(() -> servers.wipe(spec));
@@ -63,6 +73,20 @@ final class StreamSubjects implements AutoCloseable {
                 StreamSubject.MPREG,
                 Map.of("durability", FORCED),
                 new NodeStream(spec.webSocket(), sizes));
+        for (String way : List.of("unforced", "tcp", "keyed")) {
+            if (ways.contains(way)) {
+                boolean forced = !way.equals("unforced");
+                add(
+                        StreamSubject.MPREG + "-" + way,
+                        Map.of("durability", forced ? FORCED : WRITTEN),
+                        new NodeStream(
+                                way.equals("tcp") ? spec.tcp().orElseThrow() : spec.webSocket(),
+                                QueueSpec.builder(way)
+                                        .durability(forced ? Durability.DISK : Durability.OS),
+                                sizes,
+                                way.equals("keyed")));
+            }
+        }
     }
 
     /** Returns the traffic of the workload {@code queue}, at a node that runs. */
@@ -76,7 +100,7 @@ final class StreamSubjects implements AutoCloseable {
                 inFlight);
     }
 
-    /** Adds two topics of one broker, with and without a force for every batch. */
+    /** Adds the topics of one broker. */
     void kafka() throws Exception {
         PeerLibrary library = new PeerLibrary(root, "kafka");
         Optional<ClassLoader> jars = library.load();
@@ -87,13 +111,17 @@ final class StreamSubjects implements AutoCloseable {
         lines.progress("starting kafka");
         KafkaServer server = keep(KafkaServer.start(jars.get(), folder("kafka")));
         KafkaClasses kafka = new KafkaClasses(jars.get(), server.address());
-        for (boolean forced : List.of(false, true)) {
-            String name = forced ? "kafka-forced" : "kafka";
-            addPeer(
-                    name,
-                    library.version(),
-                    forced ? FORCED : WRITTEN,
-                    new KafkaTopic(kafka, name, forced, sizes));
+        for (KafkaTopic.Kind kind : KafkaTopic.Kind.values()) {
+            String way = kind.name().toLowerCase(Locale.ROOT);
+            boolean forced = kind == KafkaTopic.Kind.FORCED;
+            if (kind == KafkaTopic.Kind.PLAIN || forced || ways.contains(way)) {
+                String name = kind == KafkaTopic.Kind.PLAIN ? "kafka" : "kafka-" + way;
+                addPeer(
+                        name,
+                        library.version(),
+                        forced ? FORCED : WRITTEN,
+                        new KafkaTopic(kafka, name, kind, sizes));
+            }
         }
     }
 

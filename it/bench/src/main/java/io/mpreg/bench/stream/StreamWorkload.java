@@ -2,6 +2,7 @@ package io.mpreg.bench.stream;
 
 import io.mpreg.bench.Options;
 import io.mpreg.bench.UsageException;
+import io.mpreg.bench.Variant;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.server.Application;
@@ -62,7 +63,8 @@ public final class StreamWorkload implements Workload {
         long retained = (long) messages * (bytes + OVERHEAD_BYTES) + MeasuredStream.FILE_BYTES;
         Sizes sizes = new Sizes(bytes, Math.max(LEAST_RETAINED_BYTES, retained));
         NodeSpec node = node("stream", options);
-        try (StreamSubjects subjects = new StreamSubjects(root, lines, sizes, inFlight)) {
+        List<String> ways = options.choices("ways", StreamSubjects.WAYS.toArray(String[]::new));
+        try (StreamSubjects subjects = new StreamSubjects(root, lines, sizes, inFlight, ways)) {
             subjects.mpreg(node);
             if (options.measures("kafka")) {
                 subjects.kafka();
@@ -105,7 +107,7 @@ public final class StreamWorkload implements Workload {
                 Servers.freePort(options.number("port", PORT)),
                 folder,
                 folder.resolve("data"),
-                Map.of(),
+                Variant.configuration("true"),
                 Set.of(Application.MPREG));
     }
 }
