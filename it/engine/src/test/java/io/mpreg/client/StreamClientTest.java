@@ -5,6 +5,7 @@ import static io.mpreg.api.stream.StreamPosition.NEXT;
 import static io.mpreg.api.stream.StreamPosition.offset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.mpreg.api.Attachment;
 import io.mpreg.api.ErrorCode;
@@ -38,11 +39,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -61,6 +69,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class StreamClientTest {
 
     private static final long TIMEOUT_S = 30;
+    private static final int MAX_PAYLOAD = 63 << 10;
     private static final ConsumerSpec AUDIT = ConsumerSpec.of("s").group("audit");
 
     enum Way {
@@ -136,7 +145,6 @@ class StreamClientTest {
         QueueClient queues = queues(way);
         queues.create(QueueSpec.builder("s").retainTime(Duration.ofDays(7)).build());
         for (int i = 0; i < messages; i++) {
-            // A message with an ordering key has no compact form.
             QueueMessage message = QueueMessage.of(number(i)).topic(i % 2 == 0 ? "even" : "odd");
             assertThat(
                             queues.send("s", i % 2 == 0 ? message : message.orderingKey("k" + i))
@@ -183,6 +191,103 @@ class StreamClientTest {
 
         queues.seek("s", "idle", FIRST);
         assertThat(queues.deleteGroup("s", "idle")).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aReplayHasEveryFieldOfMessagesOfAnySize(Way way) throws Exception {
+        QueueClient queues = stream(way, 0);
+        List<QueueMessage> sent = new ArrayList<>();
+        for (int i = 0; i < 2_500; i++) {
+            int size = i == 2_000 ? MAX_PAYLOAD : i % 500 == 400 ? (16 << 10) - 1 : i % 3;
+            QueueMessage message = QueueMessage.of(new Payload("x/" + i / 700, new byte[size]));
+            message = i % 7 < 3 ? message.header("größe", "ü" + i / 50) : message;
+            message = i % 11 < 2 ? message.topic("t." + i / 100) : message;
+            sent.add(i % 2 == 0 ? message.orderingKey("schlüssel" + i) : message);
+        }
+        QueueClient sender = queues(Way.BINARY);
+        sent.forEach(message -> sender.send("s", message));
+
+        List<CompletionStage<Boolean>> acks = new CopyOnWriteArrayList<>();
+        queues.<Payload>consume(
+                AUDIT.from(FIRST).prefetch(1_500),
+                Payload.class,
+                delivery -> {
+                    acks.add(delivery.ack());
+                    got.add(delivery);
+                });
+        Set<String> ids = new HashSet<>();
+        for (int i = 0; i < sent.size(); i++) {
+            Delivery<Payload> delivery = got.poll(TIMEOUT_S, TimeUnit.SECONDS);
+            QueueMessage message = sent.get(i);
+            assertThat(delivery.offset()).hasValue(i);
+            assertThat(delivery.payload()).isEqualTo(message.payload());
+            assertThat(delivery.headers()).isEqualTo(message.headers());
+            assertThat(delivery.topic()).isEqualTo(message.topic());
+            assertThat(delivery.orderingKey()).isEqualTo(message.orderingKey());
+            assertThat(ids.add(delivery.id())).isTrue();
+            assertThat(acks.get(i).toCompletableFuture().get(TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
+        }
+        assertThat(leased() > 0).isEqualTo(way == Way.BINARY);
+        QueueClient direct = queues(Way.DIRECT);
+        assertThat(sender.read("s", offset(3), 5_000))
+                .isEqualTo(direct.read("s", offset(3), 5_000));
+        assertThat(sender.read("s", FIRST, 99, "t.*"))
+                .isEqualTo(direct.read("s", FIRST, 99, "t.*"));
+    }
+
+    @Test
+    void aListenerThatFailsOrWaitsWithinABlockAffectsOnlyItsOwnMessage() throws Exception {
+        QueueClient queues = stream(Way.BINARY, 20);
+        queues.configure(
+                QueueSpec.builder("s")
+                        .backoff(Duration.ZERO)
+                        .ackTimeout(Duration.ofSeconds(2))
+                        .build());
+        Map<Long, Integer> settled = new ConcurrentHashMap<>();
+        queues.<Payload>consume(
+                AUDIT.from(FIRST),
+                Payload.class,
+                delivery -> {
+                    long offset = delivery.offset().orElseThrow();
+                    if (delivery.attempt() == 1 && offset == 3) {
+                        throw new IllegalStateException("rejected");
+                    } else if (delivery.attempt() == 1 && offset == 5) {
+                        throw new OutOfMemoryError("neither rejected nor acknowledged");
+                    }
+                    if (delivery.ack().toCompletableFuture().join()) {
+                        settled.put(offset, delivery.attempt());
+                    }
+                });
+        await().until(() -> settled.size() == 20);
+        assertThat(settled).containsEntry(3L, 2).containsEntry(5L, 2).containsEntry(6L, 1);
+        assertThat(leased()).isEqualTo(20);
+    }
+
+    @Test
+    void aListenerMayAcknowledgeABlockInAnyOrder() throws Exception {
+        QueueClient queues = stream(Way.BINARY, 200);
+        List<Delivery<Payload>> held = new ArrayList<>();
+        CompletableFuture<List<CompletionStage<Boolean>>> acks = new CompletableFuture<>();
+        queues.<Payload>consume(
+                AUDIT.from(FIRST).prefetch(200),
+                Payload.class,
+                delivery -> {
+                    held.add(delivery);
+                    if (held.size() == 200) {
+                        Collections.shuffle(held.subList(50, 150), new Random(1));
+                        acks.complete(held.stream().map(Delivery::ack).toList());
+                    }
+                });
+        for (CompletionStage<Boolean> ack : acks.get(TIMEOUT_S, TimeUnit.SECONDS)) {
+            assertThat(ack.toCompletableFuture().get(TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
+        }
+        assertThat(leased()).isEqualTo(200);
+        assertThat(queues.info("s").orElseThrow().stats().acknowledged()).isEqualTo(200);
+    }
+
+    private long leased() {
+        return node.queues().gauges().get("s").stream().orElseThrow().leased();
     }
 
     @ParameterizedTest

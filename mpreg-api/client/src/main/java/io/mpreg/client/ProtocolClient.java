@@ -44,6 +44,7 @@ import io.mpreg.client.schedule.RemoteSchedules;
 import io.mpreg.client.topic.RemoteTopics;
 import io.mpreg.client.transaction.RemoteTransactions;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.BlockCodec;
 import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.form.ErrorForms;
@@ -113,6 +114,11 @@ final class ProtocolClient implements RemoteMpregClient {
                     @Override
                     public void delivery(QueueCodec.Pushed delivery) {
                         queues.consumers().delivery(delivery);
+                    }
+
+                    @Override
+                    public void block(BlockCodec.Block block) {
+                        queues.consumers().block(block);
                     }
 
                     @Override

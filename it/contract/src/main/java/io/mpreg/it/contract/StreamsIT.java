@@ -9,5 +9,6 @@ public class StreamsIT extends TrafficContract {
     @Test
     void theTcpPortOfAnOpenNodeCarriesAnonymousClients() throws Exception {
         assertDurableMessagesArrive("tcp://" + Node.tcpAddress(), "traffic-tcp");
+        assertStreamIsReplayed("tcp://" + Node.tcpAddress(), "traffic-tcp-stream");
     }
 }

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Payload;
 import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
@@ -23,6 +25,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -48,6 +51,48 @@ public abstract class TrafficContract {
     @Test
     void carryDurableMessagesInOrder() throws Exception {
         assertDurableMessagesArrive(Node.webSocket(), "traffic");
+    }
+
+    @Test
+    void carryTheBlocksOfAStreamInOrder() throws Exception {
+        assertStreamIsReplayed(Node.webSocket(), "traffic-stream");
+    }
+
+    /** The payloads are small enough for blocks, and fill the largest ones. */
+    static void assertStreamIsReplayed(String url, String queue) throws Exception {
+        BlockingQueue<Delivery<Payload>> got = new ArrayBlockingQueue<>(MESSAGES);
+        List<Payload> payloads =
+                IntStream.range(0, MESSAGES)
+                        .mapToObj(TrafficContract::payload)
+                        .filter(payload -> payload.size() < 16_000)
+                        .toList();
+        try (RemoteMpregClient client = connect(url)) {
+            client.queues().create(QueueSpec.builder(queue).retainBytes(1 << 26).build());
+            CompletableFuture.allOf(
+                            payloads.stream()
+                                    .map(
+                                            one ->
+                                                    client.queues()
+                                                            .sendAsync(queue, QueueMessage.of(one)))
+                                    .map(CompletionStage::toCompletableFuture)
+                                    .toArray(CompletableFuture<?>[]::new))
+                    .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+            client.queues()
+                    .<Payload>consume(
+                            ConsumerSpec.of(queue).from(StreamPosition.FIRST).prefetch(1_000),
+                            Payload.class,
+                            delivery -> {
+                                delivery.ack();
+                                got.add(delivery);
+                            });
+            for (Payload payload : payloads) {
+                assertThat(got.poll(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                        .isNotNull()
+                        .returns(payload, Delivery::payload)
+                        .returns(1, Delivery::attempt);
+            }
+            client.queues().delete(queue);
+        }
     }
 
     static void assertDurableMessagesArrive(String url, String queue) throws Exception {

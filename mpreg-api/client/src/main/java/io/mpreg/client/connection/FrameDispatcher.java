@@ -6,6 +6,7 @@ import io.mpreg.client.request.ClientFailures;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.BinaryException;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BlockCodec;
 import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.bin.MessageType;
 import io.mpreg.wire.bin.PackCodec;
@@ -23,6 +24,7 @@ import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.text.LogText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,7 @@ final class FrameDispatcher {
     private final String target;
     private final BooleanSupplier isOpen;
     private final PartAssembler parts = new PartAssembler(MAX_ASSEMBLED_BYTES);
+    private final PageAssembler pages = new PageAssembler();
     private final StringCache texts = new StringCache();
 
     /** Replies of the current frame that a callback thread has to complete. */
@@ -161,10 +164,17 @@ final class FrameDispatcher {
                     MessageType.RESULT ->
                     replied(in.number(), in, type);
             case MessageType.PAGE -> replied(number(in.text()), in, type);
+            case MessageType.PAGE_BLOCK -> pageBlock(number(in.text()), in);
             case MessageType.PUBLISHED_RANGE -> published(in);
             case MessageType.DELIVERY -> {
                 flushMessages(messages);
-                delivered(QueueCodec.pushed(in));
+                QueueCodec.Pushed delivery = QueueCodec.pushed(in);
+                ifOpen(() -> pushes.delivery(delivery));
+            }
+            case MessageType.BLOCK -> {
+                flushMessages(messages);
+                BlockCodec.Block block = BlockCodec.block(in);
+                ifOpen(() -> pushes.block(block));
             }
             case MessageType.MESSAGE, MessageType.MESSAGES ->
                     add(PublishCodec.shared(in, type), messages);
@@ -226,6 +236,18 @@ final class FrameDispatcher {
         }
     }
 
+    private void pageBlock(long id, BinaryReader in) {
+        Optional<?> reply;
+        try {
+            reply = pages.add(id, in);
+        } catch (BinaryException | MpregException e) {
+            reply = Optional.of(ClientFailures.unreadable(e));
+        }
+        if (reply.isPresent() && take(id) instanceof PendingRequests.Entry entry) {
+            collect(entry.arrived(reply.get()));
+        }
+    }
+
     private void published(BinaryReader in) {
         PublishCodec.ReceiptRange range = PublishCodec.receipts(in);
         if (UnconfirmedRequests.owns(range.id())) {
@@ -247,6 +269,7 @@ final class FrameDispatcher {
             unconfirmed.ended(1);
             return null;
         }
+        pages.forget(id);
         return pending.take(id);
     }
 
@@ -280,10 +303,10 @@ final class FrameDispatcher {
         }
     }
 
-    private void delivered(QueueCodec.Pushed delivery) {
+    private void ifOpen(Runnable push) {
         try {
             if (isOpen.getAsBoolean()) {
-                pushes.delivery(delivery);
+                push.run();
             }
         } catch (MpregException | RejectedExecutionException e) {
             logUnhandled(e);

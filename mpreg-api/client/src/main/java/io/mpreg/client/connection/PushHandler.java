@@ -1,6 +1,7 @@
 package io.mpreg.client.connection;
 
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.BlockCodec;
 import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.bin.QueueCodec;
 import java.util.List;
@@ -25,6 +26,9 @@ public interface PushHandler {
                 public void delivery(QueueCodec.Pushed delivery) {}
 
                 @Override
+                public void block(BlockCodec.Block block) {}
+
+                @Override
                 public void invocation(InvokeCodec.Invoked invoked) {}
             };
 
@@ -36,6 +40,9 @@ public interface PushHandler {
 
     /** Receives a delivery for a consumer. */
     void delivery(QueueCodec.Pushed delivery);
+
+    /** Receives a block of deliveries for a consumer. */
+    void block(BlockCodec.Block block);
 
     /** Receives an invocation of a function. */
     void invocation(InvokeCodec.Invoked invoked);

@@ -5,6 +5,8 @@ import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.BinaryReplies;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
+import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.bin.BlockCodec;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.QueueCodec;
 import java.time.Duration;
@@ -13,18 +15,24 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Batches the acknowledgements that a consumer's listener makes while more deliveries wait for it.
  * A batch is sent when no delivery waits, when it is full, or at the latest shortly after its first
- * acknowledgement, however long the listener takes.
+ * acknowledgement, however long the listener takes. Neighbours from blocks make a range.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 final class AckBatcher {
 
     private static final int MAX_BATCH = 64;
+    private static final int MIN_RANGE = 32;
+
+    /** A range that breaks off before this length is not worth a request of its own. */
+    private static final int SHORT_RANGE = 3;
+
     private static final Duration MAX_DELAY = Duration.ofMillis(2);
 
     private final Connection connection;
@@ -42,7 +50,9 @@ final class AckBatcher {
 
     /** Marks the calling thread as the listener's thread. */
     void listening() {
-        listening = Thread.currentThread();
+        if (listening != Thread.currentThread()) {
+            listening = Thread.currentThread();
+        }
     }
 
     /** Returns whether acknowledgements of the calling thread are batched. */
@@ -53,21 +63,22 @@ final class AckBatcher {
     /**
      * Acknowledges a delivery.
      *
+     * @param id its id, or the prefix of that
+     * @param number the rest of the id, or {@link RemoteDelivery#SINGLE}
      * @param link the epoch of the link on which it arrived
      */
-    CompletionStage<Boolean> add(String delivery, long link) {
+    CompletionStage<Boolean> add(String id, long number, long link) {
         Outcome outcome = new Outcome();
         Batch full = null;
         Batch former = null;
         boolean first;
         synchronized (this) {
-            if (gathered.link != link) {
+            if (!gathered.takes(id, number, link)) {
                 former = gathered;
                 gathered = new Batch(link);
             }
-            gathered.deliveries.add(delivery);
-            gathered.outcomes.add(outcome);
-            if (gathered.deliveries.size() >= MAX_BATCH) {
+            gathered.add(id, number, outcome);
+            if (gathered.isFull()) {
                 full = gathered;
                 gathered = new Batch(link);
             }
@@ -80,6 +91,17 @@ final class AckBatcher {
             connection.threads().after(MAX_DELAY, this::late);
         }
         return outcome;
+    }
+
+    /** Sends a range that is worth a request, so that the node can lease the next block. */
+    void endOfBlock() {
+        boolean due;
+        synchronized (this) {
+            due = gathered.outcomes.size() >= MIN_RANGE;
+        }
+        if (due) {
+            flush();
+        }
     }
 
     private void late() {
@@ -106,16 +128,16 @@ final class AckBatcher {
     }
 
     private void send(@Nullable Batch batch) {
-        if (batch == null || batch.deliveries.isEmpty()) {
+        if (batch == null || batch.outcomes.isEmpty()) {
             return;
         }
         Request request = Request.op("queue.ack").onLink(batch.link);
         connection
                 .ask(
                         request.compact(
-                                (out, number) -> QueueCodec.acks(out, number, batch.deliveries),
-                                () -> request.with("deliveries", batch.deliveries),
-                                Feature.ACKS),
+                                batch::write,
+                                () -> request.with("deliveries", batch.ids()),
+                                batch.isRange() ? Feature.BLOCKS : Feature.ACKS),
                         reply -> BinaryReplies.value(reply, BitSet.class))
                 .whenComplete(batch::settle);
     }
@@ -130,15 +152,77 @@ final class AckBatcher {
         }
     }
 
-    /** The acknowledgements of one request. */
+    /** The acknowledgements of one request: of single deliveries, or of one range. */
     private static final class Batch {
 
         private final long link;
         private final List<String> deliveries = new ArrayList<>();
         private final List<Outcome> outcomes = new ArrayList<>();
 
+        /** True if it lists deliveries of blocks, because they have come out of order. */
+        private boolean scattered;
+
+        // The range.
+        private String prefix = "";
+        private long first = RemoteDelivery.SINGLE;
+
         Batch(long link) {
             this.link = link;
+        }
+
+        boolean isRange() {
+            return first != RemoteDelivery.SINGLE;
+        }
+
+        /** Makes room for an acknowledgement; returns false if that needs another batch. */
+        boolean takes(String id, long number, long itsLink) {
+            if (itsLink != link || outcomes.isEmpty()) {
+                return itsLink == link;
+            }
+            if (isRange() && !continues(id, number) && outcomes.size() < SHORT_RANGE) {
+                deliveries.addAll(ids());
+                first = RemoteDelivery.SINGLE;
+                scattered = true;
+            }
+            return isRange() ? continues(id, number) : scattered || number == RemoteDelivery.SINGLE;
+        }
+
+        private boolean continues(String id, long number) {
+            return number == first + outcomes.size() && id.equals(prefix);
+        }
+
+        void add(String id, long number, Outcome outcome) {
+            if (number == RemoteDelivery.SINGLE) {
+                deliveries.add(id);
+            } else if (scattered) {
+                deliveries.add(BlockCodec.deliveryId(id, number));
+            } else if (outcomes.isEmpty()) {
+                prefix = id;
+                first = number;
+            }
+            outcomes.add(outcome);
+        }
+
+        boolean isFull() {
+            return outcomes.size() >= (isRange() ? BlockCodec.MAX_MESSAGES : MAX_BATCH);
+        }
+
+        private BlockCodec.Range range() {
+            return new BlockCodec.Range(prefix, first, outcomes.size());
+        }
+
+        List<String> ids() {
+            return isRange()
+                    ? IntStream.range(0, outcomes.size()).mapToObj(range()::id).toList()
+                    : deliveries;
+        }
+
+        void write(BinaryWriter out, long request) {
+            if (isRange()) {
+                BlockCodec.ackRange(out, request, range());
+            } else {
+                QueueCodec.acks(out, request, deliveries);
+            }
         }
 
         void settle(@Nullable BitSet failed, @Nullable Throwable failure) {

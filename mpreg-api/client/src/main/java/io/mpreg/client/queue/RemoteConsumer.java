@@ -23,6 +23,7 @@ import io.mpreg.client.request.Request;
 import io.mpreg.concurrent.RateLimit;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.BlockCodec;
 import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.queue.ConsumerForms;
@@ -194,7 +195,9 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
     }
 
     void delivery(QueueCodec.Pushed push) {
-        RemoteDelivery<T> delivery = new RemoteDelivery<>(push, connection, acks);
+        RemoteDelivery<T> delivery =
+                new RemoteDelivery<>(
+                        push, RemoteDelivery.SINGLE, connection.epoch(), connection, acks);
         Callback callback =
                 new Callback() {
                     @Override
@@ -208,6 +211,39 @@ final class RemoteConsumer<T> implements Consumer, DistantConsumer, Restorable {
                     }
                 };
         afterDeliveries(callback);
+    }
+
+    /** Passes the deliveries of a block to the listener, one by one in one callback. */
+    void block(BlockCodec.Block block) {
+        long link = connection.epoch();
+        afterDeliveries(
+                new Callback() {
+                    @Override
+                    public void run() {
+                        forEach(block, link, RemoteConsumer.this::deliver);
+                        acks.endOfBlock();
+                    }
+
+                    @Override
+                    public void refused() {
+                        forEach(block, link, one -> settled(one.nack(Refusal.release())));
+                    }
+                });
+    }
+
+    private void forEach(
+            BlockCodec.Block block,
+            long link,
+            java.util.function.Consumer<RemoteDelivery<T>> action) {
+        for (QueueCodec.Pushed push : block.deliveries()) {
+            try {
+                action.accept(
+                        new RemoteDelivery<>(push, block.numberOf(push), link, connection, acks));
+            } catch (Throwable e) {
+                // As with single deliveries, this one times out and the others go on.
+                LOG.log(System.Logger.Level.ERROR, "MPREG-1500: " + name() + " has failed", e);
+            }
+        }
     }
 
     /** Runs a callback after the listener has had the deliveries that arrived so far. */

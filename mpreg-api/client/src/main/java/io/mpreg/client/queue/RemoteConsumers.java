@@ -13,6 +13,7 @@ import io.mpreg.client.connection.RegistrationIds;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.BlockCodec;
 import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.form.ErrorForms;
 import io.mpreg.wire.form.Operation;
@@ -132,11 +133,25 @@ public final class RemoteConsumers {
         if (consumer != null) {
             consumer.delivery(push);
         } else {
-            // The consumer was closed while the delivery was in flight.
-            var release =
-                    new ConsumerForms.Nack(push.delivery(), Refusal.release(), Optional.empty());
-            connection.request(Request.of(ConsumerForms.NACK, release).onLink(connection.epoch()));
+            release(push.delivery());
         }
+    }
+
+    public void block(BlockCodec.Block block) {
+        RemoteConsumer<?> consumer = live.get(block.head().consumer());
+        if (consumer != null) {
+            consumer.block(block);
+            return;
+        }
+        for (QueueCodec.Pushed push : block.deliveries()) {
+            release(BlockCodec.deliveryId(push.delivery(), block.numberOf(push)));
+        }
+    }
+
+    /** Returns a delivery whose consumer was closed while it was in flight. */
+    private void release(String delivery) {
+        var release = new ConsumerForms.Nack(delivery, Refusal.release(), Optional.empty());
+        connection.request(Request.of(ConsumerForms.NACK, release).onLink(connection.epoch()));
     }
 
     /** Handles a {@code consumer.ended} push. */

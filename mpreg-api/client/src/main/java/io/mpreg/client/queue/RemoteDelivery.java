@@ -12,6 +12,7 @@ import io.mpreg.client.request.BinaryReplies;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.BlockCodec;
 import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.bin.StreamMark;
 import io.mpreg.wire.queue.ConsumerForms;
@@ -29,17 +30,27 @@ import org.jspecify.annotations.Nullable;
 /** A delivery over a connection. It is valid only on the link on which it arrived. */
 final class RemoteDelivery<T> implements Delivery<T>, DistantConsumer.Delivered {
 
+    /** The number of a delivery that is not from a block, and so has its whole id. */
+    static final long SINGLE = -1;
+
     private final Connection connection;
+    private final long number;
     private final long link;
     private final QueueCodec.Pushed pushed;
     private final AckBatcher acks;
     private final AtomicBoolean settled = new AtomicBoolean();
     private volatile @Nullable T body;
 
-    RemoteDelivery(QueueCodec.Pushed pushed, Connection connection, AckBatcher acks) {
+    RemoteDelivery(
+            QueueCodec.Pushed pushed,
+            long number,
+            long link,
+            Connection connection,
+            AckBatcher acks) {
+        this.number = number;
         this.acks = acks;
         this.connection = connection;
-        this.link = connection.epoch();
+        this.link = link;
         this.pushed = pushed;
     }
 
@@ -62,7 +73,7 @@ final class RemoteDelivery<T> implements Delivery<T>, DistantConsumer.Delivered 
     /* Only the id of a FIRE_AND_FORGET delivery has an underscore. */
     @Override
     public boolean isKept() {
-        return id().indexOf('_') < 0;
+        return pushed.delivery().indexOf('_') < 0;
     }
 
     @Override
@@ -76,7 +87,9 @@ final class RemoteDelivery<T> implements Delivery<T>, DistantConsumer.Delivered 
 
     @Override
     public String id() {
-        return pushed.delivery();
+        return number == SINGLE
+                ? pushed.delivery()
+                : BlockCodec.deliveryId(pushed.delivery(), number);
     }
 
     @Override
@@ -150,7 +163,9 @@ final class RemoteDelivery<T> implements Delivery<T>, DistantConsumer.Delivered 
     @Override
     public CompletionStage<Boolean> ack() {
         if (acks.isBatching()) {
-            return begins() ? acks.add(id(), link) : CompletableFuture.completedFuture(false);
+            return begins()
+                    ? acks.add(pushed.delivery(), number, link)
+                    : CompletableFuture.completedFuture(false);
         }
         Request request = Request.op("queue.ack");
         return settle(

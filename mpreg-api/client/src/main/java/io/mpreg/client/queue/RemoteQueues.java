@@ -37,6 +37,7 @@ import io.mpreg.client.request.BinaryReplies;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.form.Operation;
@@ -54,7 +55,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Queues over a connection. */
@@ -64,7 +64,6 @@ public final class RemoteQueues implements QueueClient {
     private static final Duration SLOW = Duration.ofDays(1);
 
     private final Connection connection;
-    private final PageReader pages = new PageReader(this::requestPage);
     private final ValueCodec codec;
     private final RetryAdvice advice;
     private final NewerOptions newer;
@@ -236,7 +235,8 @@ public final class RemoteQueues implements QueueClient {
         QueueCodec.Addressed addressed = new QueueCodec.Addressed(queue, message, payload);
         return request.compact(
                 (out, id) -> QueueCodec.send(out, id, addressed),
-                () -> QueueJson.message(request.with("queue", queue), message, payload));
+                () -> QueueJson.message(request.with("queue", queue), message, payload),
+                message.orderingKey().isPresent() ? Feature.KEYED_SENDS : "");
     }
 
     private static SendReceipt sent(Fields reply) {
@@ -416,22 +416,19 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public StreamPage read(String queue, StreamPosition from, int limit) {
-        return pages.read(new StreamForms.Read(queue, from, limit, Optional.empty()));
+        return read(new StreamForms.Read(queue, from, limit, Optional.empty()));
     }
 
     @Override
     public StreamPage read(String queue, StreamPosition from, int limit, String pattern) {
-        return pages.read(new StreamForms.Read(queue, from, limit, Optional.of(pattern)));
+        return read(new StreamForms.Read(queue, from, limit, Optional.of(pattern)));
     }
 
-    private Supplier<StreamPage> requestPage(StreamForms.Read read) {
+    private StreamPage read(StreamForms.Read read) {
         Request request = Request.of(StreamForms.READ, read);
-        CompletionStage<Fields> sent = connection.request(request);
-        return () -> {
-            Fields reply = ClientFailures.awaitNewOperation(request.op(), sent);
-            StreamPage binary = BinaryReplies.value(reply, StreamPage.class);
-            return binary != null ? binary : StreamForms.READ.reply().read(reply);
-        };
+        Fields reply = ClientFailures.awaitNewOperation(request.op(), connection.request(request));
+        StreamPage binary = BinaryReplies.value(reply, StreamPage.class);
+        return binary != null ? binary : StreamForms.READ.reply().read(reply);
     }
 
     @Override

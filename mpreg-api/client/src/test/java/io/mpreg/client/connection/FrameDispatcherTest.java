@@ -9,6 +9,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.bin.BlockCodec;
 import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.bin.TestMessages;
@@ -47,6 +48,11 @@ class FrameDispatcherTest {
 
         @Override
         public void delivery(QueueCodec.Pushed delivery) {}
+
+        @Override
+        public void block(BlockCodec.Block block) {
+            block.deliveries().forEach(this::delivery);
+        }
 
         @Override
         public void invocation(InvokeCodec.Invoked invoked) {}

@@ -194,10 +194,8 @@ public final class BinaryReader {
     /** Reads 64 bits from eight bytes. */
     public long fixed() {
         need(8);
-        long value = 0;
-        for (int i = 0; i < 8; i++) {
-            value = value << 8 | (in[at++] & 0xFF);
-        }
+        long value = Long.reverseBytes((long) LONGS.get(in, at));
+        at += 8;
         return value;
     }
 

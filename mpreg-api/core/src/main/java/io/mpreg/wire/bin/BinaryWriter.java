@@ -6,6 +6,10 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonWriter;
 import io.mpreg.wire.json.Utf8;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
@@ -23,6 +27,9 @@ public final class BinaryWriter {
 
     /** The length of a message is always written with this many bytes. */
     private static final int LENGTH_BYTES = 4;
+
+    private static final VarHandle LONGS =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private final int from;
     private byte[] out;
@@ -204,9 +211,8 @@ public final class BinaryWriter {
     /** Writes any 64 bits in eight bytes. */
     public BinaryWriter fixed(long value) {
         ensure(8);
-        for (int shift = 56; shift >= 0; shift -= 8) {
-            out[at++] = (byte) (value >>> shift);
-        }
+        LONGS.set(out, at, value);
+        at += 8;
         return this;
     }
 
@@ -256,6 +262,15 @@ public final class BinaryWriter {
     /** Writes bytes behind their length. */
     public BinaryWriter sized(byte[] bytes) {
         return number(bytes.length).rest(bytes);
+    }
+
+    /** Writes the remaining bytes of a buffer behind their length. Its position stays. */
+    BinaryWriter sized(ByteBuffer bytes) {
+        int length = bytes.remaining();
+        number(length).ensure(length);
+        bytes.get(bytes.position(), out, at, length);
+        at += length;
+        return this;
     }
 
     /** Writes items behind their number. */

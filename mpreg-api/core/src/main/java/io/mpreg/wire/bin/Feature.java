@@ -86,6 +86,12 @@ public final class Feature {
     /** The ordering key of a message in its deliveries. */
     public static final String ORDERING_KEYS = "orderingKeys";
 
+    /** A stream's deliveries and pages in blocks, and acknowledgements in ranges. */
+    public static final String BLOCKS = "blocks";
+
+    /** The ordering key of a send in binary form. */
+    public static final String KEYED_SENDS = "keyedSends";
+
     /** All features of this version. */
     public static final List<String> ALL =
             List.of(
@@ -113,7 +119,9 @@ public final class Feature {
                     LATE,
                     RETRIES,
                     WORKFLOW_OPTIONS,
-                    ORDERING_KEYS);
+                    ORDERING_KEYS,
+                    BLOCKS,
+                    KEYED_SENDS);
 
     private Feature() {}
 }

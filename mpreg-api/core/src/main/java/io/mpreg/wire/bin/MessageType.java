@@ -66,6 +66,15 @@ public final class MessageType {
     /** A page of a stream, the reply to the object {@code queue.read}. */
     public static final int PAGE = 19;
 
+    /** The first deliveries of consecutive offsets of a stream. */
+    public static final int BLOCK = 20;
+
+    /** A request to acknowledge deliveries with consecutive numbers. */
+    public static final int ACK_RANGE = 21;
+
+    /** A block of a page. The last one is the reply to the object {@code queue.read}. */
+    public static final int PAGE_BLOCK = 22;
+
     /** Padding, used where a longer frame is sent sooner. Readers skip it as an unknown type. */
     public static final int PADDING = 127;
 

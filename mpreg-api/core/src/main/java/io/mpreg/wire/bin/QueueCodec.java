@@ -31,6 +31,7 @@ public final class QueueCodec {
     private static final int HAS_TYPE = 4;
     private static final int HAS_GUARANTEE = 8;
     private static final int HAS_TOPIC = 16;
+    private static final int SENDS_KEY = 32;
     private static final int HAS_KEY = 1;
     private static final int HAS_MARK = 32;
     private static final int WANTS_RECEIPT = 64;
@@ -57,7 +58,7 @@ public final class QueueCodec {
      * A delivery for a consumer.
      *
      * @param consumer its id
-     * @param delivery the id of the delivery
+     * @param delivery the id of the delivery; in a {@link BlockCodec.Block}, its prefix
      * @param mark its place in a stream; null for another queue, and for a client without {@link
      *     Feature#STREAMS}
      * @param receipt true if the node waits for {@code queue.passed}; only with {@link
@@ -81,14 +82,16 @@ public final class QueueCodec {
             boolean marked,
             Optional<String> orderingKey) {}
 
-    /** Returns whether the binary form can express all options of a message. */
+    /**
+     * Returns whether the binary form can express all options of a message. An ordering key needs
+     * {@link Feature#KEYED_SENDS}.
+     */
     public static boolean fits(QueueMessage message) {
         return message.priority() == 0
                 && message.delay().isZero()
                 && message.timeToLive().isEmpty()
                 && message.deliverAt().isEmpty()
                 && message.dedupeId().isEmpty()
-                && message.orderingKey().isEmpty()
                 && message.requiredAcks() == 1
                 && !message.park();
     }
@@ -103,6 +106,7 @@ public final class QueueCodec {
                 .octet(
                         (message.messageId().isPresent() ? HAS_ID : 0)
                                 | (guaranteed ? HAS_GUARANTEE : 0)
+                                | (message.orderingKey().isPresent() ? SENDS_KEY : 0)
                                 | flags(message.topic(), message.headers(), content));
         if (message.messageId().isPresent()) {
             out.ulid(message.messageId().get());
@@ -111,6 +115,7 @@ public final class QueueCodec {
             out.octet(message.guarantee().ordinal());
         }
         out.text(addressed.queue());
+        message.orderingKey().ifPresent(out::text);
         content(out, message.topic(), message.headers(), content);
         out.end();
     }
@@ -127,7 +132,8 @@ public final class QueueCodec {
                 (flags & HAS_GUARANTEE) != 0
                         ? oneOf(GUARANTEES, in.octet(), "guarantee")
                         : Guarantee.AT_LEAST_ONCE;
-        String queue = in.text();
+        String queue = in.name();
+        Optional<String> key = (flags & SENDS_KEY) != 0 ? Optional.of(in.text()) : Optional.empty();
         Optional<String> topic = topic(in, flags);
         Headers headers = headers(in, flags);
         Payload payload = payload(in, flags);
@@ -144,7 +150,7 @@ public final class QueueCodec {
                         Duration.ZERO,
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.empty(),
+                        key,
                         1,
                         Optional.empty(),
                         Optional.empty(),

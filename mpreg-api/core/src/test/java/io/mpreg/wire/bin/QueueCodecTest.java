@@ -134,6 +134,7 @@ class QueueCodecTest {
         Optional<String> topic = topic(random);
         message = topic.isPresent() ? message.topic(topic.get()) : message;
         message = random.nextBoolean() ? message.messageId(ulid) : message;
+        message = random.nextBoolean() ? message.orderingKey(text(random)) : message;
         return new QueueCodec.Addressed(text(random), message, payload);
     }
 
@@ -212,7 +213,7 @@ class QueueCodecTest {
     @Test
     void leavesToObjectsWhatItCannotSay() {
         QueueMessage plain = QueueMessage.of(1);
-        assertThat(QueueCodec.fits(plain.topic("t").header("a", "b"))).isTrue();
+        assertThat(QueueCodec.fits(plain.topic("t").header("a", "b").orderingKey("k"))).isTrue();
         assertThat(
                         List.of(
                                 plain.priority(1),
@@ -220,7 +221,6 @@ class QueueCodecTest {
                                 plain.timeToLive(Duration.ofSeconds(1)),
                                 plain.deliverAt(Instant.EPOCH),
                                 plain.dedupeId("d"),
-                                plain.orderingKey("k"),
                                 plain.requiredAcks(2)))
                 .noneMatch(QueueCodec::fits);
     }

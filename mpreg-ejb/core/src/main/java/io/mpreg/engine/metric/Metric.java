@@ -58,6 +58,11 @@ public enum Metric {
             Type.COUNTER,
             "Times that a group could load no more because too many messages were unsettled",
             "queue"),
+    STREAM_LEASED(Type.COUNTER, "Deliveries that went to remote consumers in blocks", "queue"),
+    STREAM_EXPANDED(
+            Type.COUNTER,
+            "Deliveries of blocks that needed a state of their own, as for a rejection",
+            "queue"),
     STREAM_LAG(Type.GAUGE, "Retained messages that a group has yet to settle", "queue", "group"),
     STREAM_MISSED(
             Type.COUNTER,

@@ -46,8 +46,13 @@ public final class DurationHistogram {
 
     /** Records without atomic instructions; the caller excludes other writers. */
     public void recordExclusively(long nanos) {
-        increase(bucket(nanos), 1);
-        increase(BUCKETS, micros(nanos));
+        recordExclusively(nanos, 1);
+    }
+
+    /** Records a number of equal durations, under the same rule. */
+    public void recordExclusively(long nanos, int count) {
+        increase(bucket(nanos), count);
+        increase(BUCKETS, count * micros(nanos));
     }
 
     private void increase(int cell, long amount) {

@@ -33,8 +33,13 @@ final class BinaryFraming implements Framing {
 
     @Override
     public byte[] frame(List<Outgoing> messages) {
-        BinaryWriter out = buffer == null ? new BinaryWriter() : buffer;
         PeerCapabilities capabilities = configure;
+        byte[] ready =
+                messages.size() == 1 && !capabilities.packs() ? messages.getFirst().frame() : null;
+        if (ready != null) {
+            return ready;
+        }
+        BinaryWriter out = buffer == null ? new BinaryWriter() : buffer;
         out.clear();
         // A compressed message is decoded alone, so it cannot refer to its predecessor.
         out.refers(capabilities.refers() && !capabilities.packs());

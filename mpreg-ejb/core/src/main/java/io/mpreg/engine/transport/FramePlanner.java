@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Holds the waiting messages of an {@link Outbox} and decides which of them share a frame.
  *
  * <ul>
- *   <li>Replies and control messages go first, but leave a quarter of the frame to pushes.
+ *   <li>Replies and control messages go first, but leave a quarter of the frame to pushes. A push
+ *       that has not fitted beside them gets the next frame.
  *   <li>No push passes the reply that announces its receiver.
  *   <li>A publication for several subscriptions is sent once, unless that would reorder one of
  *       them.
@@ -40,6 +41,9 @@ final class FramePlanner {
 
     /** The position behind the last urgent message that no push may pass. */
     private long barrier;
+
+    /** True if the first push was too long for the rest of the last frame. */
+    private boolean pushIsDue;
 
     /** The message that is being sent in parts. Its bytes count until the last part has left. */
     private @Nullable LongMessage splitting;
@@ -137,9 +141,17 @@ final class FramePlanner {
     int nextFrame(List<Outgoing> frame) {
         takePart(frame);
         int limit = settings.batchBytes();
-        int taken = take(urgent, frame, 0, pushes.size() == 0 ? limit : limit - limit / 4);
-        if (splitting == null && urgent.head() >= barrier) {
-            taken = take(pushes, frame, taken, limit);
+        int taken;
+        if (pushIsDue && mayPush()) {
+            pushIsDue = false;
+            taken = take(pushes, frame, 0, limit);
+        } else {
+            taken = take(urgent, frame, 0, pushes.size() == 0 ? limit : limit - limit / 4);
+            if (mayPush()) {
+                long first = pushes.head();
+                taken = take(pushes, frame, taken, limit);
+                pushIsDue = pushes.size() > 0 && pushes.head() == first;
+            }
         }
         bytes -= taken;
         if (frame.isEmpty()) {
@@ -147,6 +159,10 @@ final class FramePlanner {
             takePart(frame);
         }
         return taken;
+    }
+
+    private boolean mayPush() {
+        return splitting == null && urgent.head() >= barrier;
     }
 
     private int take(OutgoingQueue from, List<Outgoing> frame, int taken, int limit) {
@@ -187,6 +203,7 @@ final class FramePlanner {
     void clear() {
         bytes = 0;
         splitting = null;
+        pushIsDue = false;
         urgent.clear();
         pushes.clear();
     }

@@ -255,8 +255,12 @@ public final class Outbox {
                 batch = new ArrayList<>();
                 continue;
             }
-            counts.sent(batch.size(), frame.length);
-            traffic.delivered(batch.size(), frame.length);
+            int messages = 0;
+            for (int i = 0; i < batch.size(); i++) {
+                messages += batch.get(i).messages();
+            }
+            counts.sent(messages, frame.length);
+            traffic.delivered(messages, frame.length);
             Send flight = new Send(batch);
             channel.send(frame, flight);
             if (!flight.completedInline()) {

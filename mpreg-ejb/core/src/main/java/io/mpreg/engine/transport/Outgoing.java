@@ -2,6 +2,7 @@ package io.mpreg.engine.transport;
 
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.json.JsonWriter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message in an outbox. It is encoded only when its frame is sent.
@@ -15,6 +16,11 @@ public interface Outgoing {
      * message waits.
      */
     int size();
+
+    /** Returns the number of messages that it stands for in the statistics. */
+    default int messages() {
+        return 1;
+    }
 
     /** Returns whether the message should still be sent. */
     default boolean isWanted() {
@@ -32,6 +38,15 @@ public interface Outgoing {
     /** Writes one binary message. The default wraps the JSON object. */
     default void write(BinaryWriter out) {
         out.json(this::write);
+    }
+
+    /**
+     * Takes the place of {@link #write(BinaryWriter)} for a message that is alone in its frame.
+     *
+     * @return the whole frame; null if the message has none ready
+     */
+    default byte @Nullable [] frame() {
+        return null;
     }
 
     /** Reports that the message was sent, or discarded as unwanted. */

@@ -121,6 +121,18 @@ class OutboxTest {
     }
 
     @Test
+    void aPushThatFillsAFrameDoesNotWaitForAllReplies() {
+        outbox.offer(number(0, 10, true), true);
+        outbox.offer(number(-1, 95, true), false);
+        for (long reply = 1; reply <= 3; reply++) {
+            outbox.offer(number(reply, 10, true), true);
+            line.through();
+        }
+        assertThat(line.frames)
+                .containsExactly(List.of(0L), List.of(1L), List.of(-1L), List.of(2L, 3L));
+    }
+
+    @Test
     void heldMessagesLeaveOnFlushOrWithAFullFrame() {
         for (long i = 0; i < 5; i++) {
             assertThat(outbox.hold(number(i, 10, true), false)).isTrue();

@@ -29,6 +29,7 @@ import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
+import io.mpreg.engine.time.WriteBurst;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.nio.file.DirectoryIteratorException;
@@ -211,6 +212,15 @@ public final class Journal implements AutoCloseable {
             int type, byte[] header, byte[] body, SyncLevel level, AppendListener listener) {
         return log.add(
                 new NewRecord.Data(type, header, body), ReserveUse.RECORD, level, listener, true);
+    }
+
+    /** Appends like {@link #append}, and shares a force with the rest of a {@link WriteBurst}. */
+    public long appendInBurst(
+            int type, byte[] header, byte[] body, SyncLevel level, AppendListener listener) {
+        NewRecord record = new NewRecord.Data(type, header, body);
+        long position = log.addWithoutWake(record, ReserveUse.RECORD, level, listener, true);
+        log.wakeWriterAfterBurst();
+        return position;
     }
 
     /**

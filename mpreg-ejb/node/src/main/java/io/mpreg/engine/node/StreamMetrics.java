@@ -37,6 +37,8 @@ final class StreamMetrics {
         out.value(Metric.STREAM_BYTES, info.bytes(), queue);
         out.value(Metric.STREAM_DAMAGED_FILES, info.damagedFiles().size(), queue);
         out.value(Metric.STREAM_FULL_WINDOWS, stream.fullWindows(), queue);
+        out.value(Metric.STREAM_LEASED, stream.leased(), queue);
+        out.value(Metric.STREAM_EXPANDED, stream.expanded(), queue);
         for (StreamInfo.Group group : info.groups()) {
             GroupKey key = new GroupKey(queue, group.group());
             present.add(key);

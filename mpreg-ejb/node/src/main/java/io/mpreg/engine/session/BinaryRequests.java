@@ -13,6 +13,7 @@ import io.mpreg.engine.session.topic.PublishBurst;
 import io.mpreg.engine.session.topic.TopicOperations;
 import io.mpreg.wire.bin.BinaryException;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BlockCodec;
 import io.mpreg.wire.bin.CallCodec;
 import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.bin.MessageType;
@@ -65,7 +66,7 @@ final class BinaryRequests {
     void decode(byte[] frame) {
         BinaryReader in = new BinaryReader(frame, texts());
         PublishBurst burst = null;
-        try {
+        try (SendBurst sends = new SendBurst()) {
             int type;
             while (!session.isClosed() && (type = in.next()) >= 0) {
                 boolean inBurst = type == MessageType.PUBLISH && session.isIdle();
@@ -74,7 +75,10 @@ final class BinaryRequests {
                 } else if (!inBurst && burst != null) {
                     burst.end();
                 }
-                decodeOne(type, in, inBurst ? burst : null);
+                if (type != MessageType.SEND) {
+                    sends.close();
+                }
+                decodeOne(type, in, inBurst ? burst : null, sends);
             }
         } finally {
             if (burst != null) {
@@ -83,10 +87,13 @@ final class BinaryRequests {
         }
     }
 
-    private void decodeOne(int type, BinaryReader in, @Nullable PublishBurst burst) {
+    private void decodeOne(
+            int type, BinaryReader in, @Nullable PublishBurst burst, SendBurst sends) {
         try {
             if (burst != null) {
                 publish(in, burst);
+            } else if (type == MessageType.SEND) {
+                send(in, sends);
             } else {
                 dispatch(type, in);
             }
@@ -130,6 +137,16 @@ final class BinaryRequests {
         burst.add(number, publication, takesRanges);
     }
 
+    private void send(BinaryReader in, SendBurst sends) {
+        long number = in.number();
+        QueueCodec.Addressed addressed = QueueCodec.addressed(in);
+        if (admits(number, "queue.send", BreakerRule.IF_ALLOWED)) {
+            sends.continueWith(addressed.queue());
+            SendOperations.send(session, number, addressed);
+        }
+        session.wellFormed();
+    }
+
     private void dispatch(int type, BinaryReader in) {
         switch (type) {
             case MessageType.JSON -> {
@@ -144,13 +161,6 @@ final class BinaryRequests {
                     TopicOperations.publish(session, number, publication);
                 }
             }
-            case MessageType.SEND -> {
-                long number = in.number();
-                QueueCodec.Addressed addressed = QueueCodec.addressed(in);
-                if (admits(number, "queue.send", BreakerRule.IF_ALLOWED)) {
-                    SendOperations.send(session, number, addressed);
-                }
-            }
             case MessageType.ACK -> {
                 long number = in.number();
                 String delivery = in.text();
@@ -163,6 +173,13 @@ final class BinaryRequests {
                 List<String> deliveries = QueueCodec.acknowledged(in);
                 if (admits(number, "queue.ack", BreakerRule.UNLESS_FORCED)) {
                     handlers.consumers().ack(number, deliveries);
+                }
+            }
+            case MessageType.ACK_RANGE -> {
+                long number = in.number();
+                BlockCodec.Range range = BlockCodec.range(in);
+                if (admits(number, "queue.ack", BreakerRule.UNLESS_FORCED)) {
+                    handlers.consumers().ack(number, range);
                 }
             }
             case MessageType.CALL -> call(in.number(), CallCodec.call(in));
@@ -253,7 +270,8 @@ final class BinaryRequests {
         switch (head.type()) {
             case MessageType.PUBLISH -> refuse(head.number(), "publish", failure);
             case MessageType.SEND -> refuse(head.number(), "queue.send", failure);
-            case MessageType.ACK, MessageType.ACKS -> refuse(head.number(), "queue.ack", failure);
+            case MessageType.ACK, MessageType.ACKS, MessageType.ACK_RANGE ->
+                    refuse(head.number(), "queue.ack", failure);
             case MessageType.CALL -> refuse(head.number(), "rpc.call", failure);
             case MessageType.RETURN -> {
                 returned(

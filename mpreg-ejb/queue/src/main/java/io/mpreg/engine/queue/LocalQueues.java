@@ -39,6 +39,7 @@ import io.mpreg.engine.queue.host.QueueEditor;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.host.TemporaryQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.PageBlocks;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueSend;
@@ -51,6 +52,7 @@ import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.NodeTakes;
+import io.mpreg.engine.queue.spi.client.PageSink;
 import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
 import io.mpreg.engine.queue.spi.client.SessionQueue;
@@ -58,6 +60,7 @@ import io.mpreg.engine.topic.QueueKind;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.queue.DeadLetterSearch;
+import io.mpreg.wire.queue.StreamForms;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -527,6 +530,13 @@ final class LocalQueues implements NodeQueueClient {
     @Override
     public StreamPage read(String queue, StreamPosition from, int limit, String pattern) {
         return read(queue, new OwnerOperation.Reading(from, limit, Optional.of(pattern)));
+    }
+
+    @Override
+    public byte[] readInBlocks(StreamForms.Read read, PageSink sink) {
+        try (PageBlocks blocks = new PageBlocks(placement.served().shared(), sink)) {
+            return new PageInBlocks(owner, read, blocks).read();
+        }
     }
 
     private StreamPage read(String queue, OwnerOperation.Reading page) {

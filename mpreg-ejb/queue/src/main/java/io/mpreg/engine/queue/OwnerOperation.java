@@ -19,6 +19,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.OwnerRequests.Request;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.state.QueueState;
@@ -46,7 +47,7 @@ import java.util.function.Function;
  */
 final class OwnerOperation<A, R> {
     /** The size at which a page between nodes ends. */
-    private static final int PAGE_BYTES = 1 << 20;
+    static final int PAGE_BYTES = 1 << 20;
 
     private static final FieldType<List<Ulid>> IDS = FieldTypes.ULID.list();
 
@@ -260,6 +261,25 @@ final class OwnerOperation<A, R> {
     private static List<Ulid> dropOldest(QueueAdministration at, String queue, List<Ulid> spared) {
         return at.own(queue).call(state -> QueueContents.dropOldest(state, spared)).stream()
                 .toList();
+    }
+
+    /**
+     * Returns a {@link #READ} that reads a given page into a sink instead, if this node has the
+     * stream. The result has no messages then.
+     */
+    static OwnerOperation<Reading, StreamPage> readInto(
+            Reading wanted, StreamStore.RecordSink sink) {
+        return of(
+                READ.question,
+                Effect.REPEATABLE,
+                (at, queue, ofOtherNode) ->
+                        at.readable(queue).stream("queue.read")
+                                .scan(
+                                        wanted.from,
+                                        wanted.limit,
+                                        wanted.pattern.map(TopicPattern::of),
+                                        PAGE_BYTES,
+                                        sink));
     }
 
     private static StreamPage read(QueueAdministration at, String queue, Reading wanted) {

@@ -8,6 +8,7 @@ import io.mpreg.engine.journal.spi.ReplayListener;
 import io.mpreg.engine.journal.stream.StreamLogs;
 import io.mpreg.engine.queue.store.JournalStore;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Scheduler;
 import java.io.IOException;
 import java.util.Random;
 
@@ -78,6 +79,11 @@ public final class SimJournal {
     /** Does the work of the journal's threads. */
     public void work() {
         JournalWork.work(journal);
+    }
+
+    /** Lets the journal write as soon as it is woken, as the fastest possible writer would. */
+    public void writeAtOnce() {
+        journal.workOn(new Scheduler(Runnable::run, platform, () -> false));
     }
 
     /** Prepares the files that further appends need. */

@@ -157,6 +157,15 @@ public class QueueFixture implements AutoCloseable {
         };
     }
 
+    /** Runs the checks of a callback, under the same rule. */
+    void check(Runnable checks) {
+        try {
+            checks.run();
+        } catch (AssertionError | RuntimeException e) {
+            listenerFailures.add(e);
+        }
+    }
+
     /** Fails the test from a callback whose exceptions a future would swallow. */
     void expect(boolean condition, String description) {
         if (!condition) {

@@ -11,6 +11,7 @@ import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -278,18 +279,23 @@ final class ScriptedStore implements QueueStore, StreamStore {
     }
 
     @Override
-    public long read(long from, int maxRecords, int maxBytes, Sink sink) {
+    public long scan(long from, int maxRecords, int maxBytes, RecordSink sink) {
         reads++;
         if (unreadable) {
             throw MpregException.of(ErrorCode.STORAGE, "the disk does not answer");
         }
         long offset = Math.max(from, first());
-        for (int count = 0, bytes = 0;
-                offset < next() && count < maxRecords && bytes < maxBytes;
-                offset++) {
+        for (int count = 0, bytes = 0; offset < next() && count < maxRecords; offset++) {
             StoredMessage message = disk.log.get((int) offset);
+            if (count > 0 && bytes + message.content().size() > maxBytes) {
+                break;
+            }
             if (!disk.damaged.contains(offset)) {
-                sink.message(offset, message.head(), message.content());
+                sink.record(
+                        offset,
+                        message.head(),
+                        message.content().withPayload(ByteBuffer.allocate(0)),
+                        ByteBuffer.wrap(message.content().payload().bytes()));
                 count++;
                 bytes += message.content().size();
             }

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
-import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.stream.StreamInfo;
 import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.engine.queue.StreamTaker.Taken;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.time.Scheduler;
 import java.time.Duration;
@@ -20,10 +20,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +36,7 @@ class StreamModelTest {
 
     private static final int SEEDS = Integer.getInteger("stream.seeds", 60);
     private static final int STEPS = 600;
+    private static final Duration ACK_TIMEOUT = Duration.ofSeconds(30);
 
     @Test
     void everyGroupGetsEachOffsetInOrderAndNoneAfterItsConfirmedSettlement() {
@@ -51,6 +55,7 @@ class StreamModelTest {
         final long missedBefore;
         final TreeSet<Long> seen = new TreeSet<>();
         final Set<Long> confirmed = new HashSet<>();
+        final Map<String, Long> newest = new HashMap<>();
         long number;
 
         Epoch(long start, long missedBefore) {
@@ -59,7 +64,7 @@ class StreamModelTest {
         }
     }
 
-    private record Held(Epoch epoch, Delivery<String> delivery) {}
+    private record Held(Epoch epoch, Taken delivery, long since) {}
 
     private static final class History {
         private static final List<String> GROUPS = List.of("a", "b", "c");
@@ -68,6 +73,7 @@ class StreamModelTest {
         private final StreamSteps node;
         private final boolean trims;
         private final boolean keyed;
+        private final int keys;
         private final Map<String, Epoch> epochs = new HashMap<>();
         private final Set<Long> numbers = new HashSet<>();
         private final List<Held> held = new ArrayList<>();
@@ -77,6 +83,7 @@ class StreamModelTest {
             random = new Random(seed);
             trims = seed % 2 == 0;
             keyed = seed % 3 == 0;
+            keys = seed % 4 < 2 ? 3 : 100;
             node =
                     new StreamSteps(
                             seed % 5 == 0
@@ -87,6 +94,7 @@ class StreamModelTest {
                     spec ->
                             spec.retainBytes(trims ? 40 : 1 << 20)
                                     .maxRetries(2)
+                                    .ackTimeout(ACK_TIMEOUT)
                                     .backoff(Duration.ofMillis(300))
                                     .singleActive(seed % 7 == 0));
             GROUPS.forEach(this::seek);
@@ -149,7 +157,7 @@ class StreamModelTest {
                 var unused =
                         node.client.sendAsync(
                                 "s",
-                                keyed ? message.orderingKey("k" + random.nextInt(3)) : message);
+                                keyed ? message.orderingKey("k" + random.nextInt(keys)) : message);
             }
         }
 
@@ -169,20 +177,20 @@ class StreamModelTest {
         private void attach(String group) {
             ConsumerSpec spec = fromFirst(group).prefetch(1 + random.nextInt(40));
             consumers.add(
-                    node.client.consume(
+                    StreamTaker.attach(
+                            node,
                             spec,
-                            String.class,
-                            node.<String>checked(
-                                    delivery -> receive(epochs.get(group), delivery))));
+                            random.nextInt(3) > 0,
+                            delivery -> receive(epochs.get(group), delivery)));
         }
 
-        private void receive(Epoch epoch, Delivery<String> delivery) {
-            long offset = offset(delivery);
+        private void receive(Epoch epoch, Taken delivery) {
+            long offset = delivery.offset();
             if (epoch.number == 0) {
-                assertThat(numbers.add(delivery.epoch())).as("a new epoch").isTrue();
-                epoch.number = delivery.epoch();
+                assertThat(numbers.add(delivery.seen().epoch())).as("a new epoch").isTrue();
+                epoch.number = delivery.seen().epoch();
             }
-            assertThat(delivery.epoch()).isEqualTo(epoch.number);
+            assertThat(delivery.seen().epoch()).isEqualTo(epoch.number);
             assertThat(offset).isGreaterThanOrEqualTo(epoch.start);
             assertThat(epoch.confirmed.contains(offset)).as("%d was settled", offset).isFalse();
             if (!keyed && !epoch.seen.contains(offset)) {
@@ -191,8 +199,31 @@ class StreamModelTest {
                         .as("a first delivery")
                         .isBetween(expected, Math.max(expected, node.store.first()));
             }
+            delivery.seen().key().ifPresent(key -> checkKey(epoch, key, offset));
             epoch.seen.add(offset);
-            held.add(new Held(epoch, delivery));
+            held.add(new Held(epoch, delivery, node.platform.clock().millis()));
+        }
+
+        /* A crash takes back unconfirmed settlements, so only first deliveries keep the order. */
+        private void checkKey(Epoch epoch, String key, long offset) {
+            if (!epoch.seen.contains(offset)) {
+                assertThat(epoch.newest.put(key, offset))
+                        .as("the message of %s before %d", key, offset)
+                        .satisfiesAnyOf(
+                                before -> assertThat(before).isNull(),
+                                before -> assertThat(before).isLessThan(offset));
+                assertThat(held)
+                        .as("the holders of %s", key)
+                        .noneMatch(
+                                one ->
+                                        one.epoch.equals(epoch)
+                                                && one.delivery
+                                                        .seen()
+                                                        .key()
+                                                        .equals(Optional.of(key))
+                                                && node.platform.clock().millis() - one.since
+                                                        < ACK_TIMEOUT.toMillis());
+            }
         }
 
         private void settleOne() {
@@ -204,22 +235,32 @@ class StreamModelTest {
                 case 0 -> one.delivery.nack(Refusal.requeue("again"));
                 case 1 -> one.delivery.nack(Refusal.release());
                 case 2 -> one.delivery.nack(Refusal.deadLetter("bad"));
-                default -> acknowledge(one);
+                case 3, 4 -> {
+                    List<Held> run = held.subList(0, random.nextInt(held.size() + 1));
+                    acknowledge(Stream.concat(Stream.of(one), run.stream()).toList());
+                    run.clear();
+                }
+                default -> acknowledge(List.of(one));
             }
         }
 
-        private void acknowledge(Held one) {
-            boolean current = epochs.containsValue(one.epoch);
-            var unused =
-                    one.delivery
-                            .ack()
-                            .thenAccept(
-                                    done -> {
-                                        node.expect(current || !done, "a seek revokes a delivery");
-                                        if (done) {
-                                            one.epoch.confirmed.add(offset(one.delivery));
-                                        }
-                                    });
+        private void acknowledge(List<Held> all) {
+            List<CompletionStage<Boolean>> outcomes =
+                    Taken.ack(all.stream().map(Held::delivery).toList());
+            for (int i = 0; i < all.size(); i++) {
+                Held one = all.get(i);
+                boolean current = epochs.containsValue(one.epoch);
+                var unused =
+                        outcomes.get(i)
+                                .thenAccept(
+                                        done -> {
+                                            node.expect(
+                                                    current || !done, "a seek revokes a delivery");
+                                            if (done) {
+                                                one.epoch.confirmed.add(one.delivery.offset());
+                                            }
+                                        });
+            }
         }
 
         /* Time passes only for the pauses, so that the tick cannot hide a lost wake-up. */
@@ -230,7 +271,7 @@ class StreamModelTest {
                 while (!held.isEmpty()) {
                     List<Held> all = List.copyOf(held);
                     held.clear();
-                    all.forEach(this::acknowledge);
+                    acknowledge(all);
                     node.settle();
                     if (held.isEmpty() && node.queue().isAtWork()) {
                         // A suspect of several crashes waits for its turn.

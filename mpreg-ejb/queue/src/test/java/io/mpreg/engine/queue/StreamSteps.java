@@ -73,6 +73,11 @@ final class StreamSteps extends QueueFixture {
         client.create(more.apply(QueueSpec.builder("s").retainTime(Duration.ofDays(7))).build());
     }
 
+    void configure(UnaryOperator<QueueSpec.Builder> change) {
+        client.configure(change.apply(QueueSpec.builder("s")).build());
+        settle();
+    }
+
     /** Sends messages whose bodies are "m" and their index. */
     void send(int count) {
         send(count, i -> QueueMessage.of("m" + i));

@@ -19,9 +19,15 @@ import io.mpreg.api.stream.StreamInfo;
 import io.mpreg.api.stream.StreamMessage;
 import io.mpreg.api.stream.StreamPage;
 import io.mpreg.api.stream.StreamStart;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
+import io.mpreg.engine.queue.spi.client.PageSink;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BlockCodec;
+import io.mpreg.wire.queue.StreamForms;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +98,48 @@ class ForwardedStreamTest {
         numbers(0, 5).forEach(n -> b.send("s", new Payload("x/y", new byte[400_000])));
         StreamPage page = b.read("s", FIRST, 100);
         assertThat(page.messages()).hasSizeBetween(1, 3).hasSize((int) page.next());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b"})
+    void aPageInBlocksIsTheSameAtEveryNode(String node) {
+        create(1);
+        for (int i = 0; i < 400; i++) {
+            QueueMessage message =
+                    QueueMessage.of(new Payload("x/y", new byte[i < 100 ? 9 : 9_000]));
+            var unused =
+                    lab.at("a")
+                            .sendAsync("s", i % 5 == 0 ? message.topic("t").priority(i) : message);
+        }
+        lab.pass(1_000);
+        for (StreamForms.Read read :
+                List.of(
+                        new StreamForms.Read("s", offset(-1), 5_000, Optional.empty()),
+                        new StreamForms.Read("s", offset(150), 100, Optional.empty()),
+                        new StreamForms.Read("s", offset(336), 100, Optional.empty()),
+                        new StreamForms.Read("s", offset(400), 1, Optional.empty()),
+                        new StreamForms.Read("s", FIRST, 70, Optional.of("t")))) {
+            StreamPage whole =
+                    read.pattern()
+                            .map(pattern -> b.read("s", read.from(), read.limit(), pattern))
+                            .orElseGet(() -> b.read("s", read.from(), read.limit()));
+            assertThat(inBlocks(node, read)).as("%s", read).isEqualTo(whole);
+        }
+    }
+
+    private StreamPage inBlocks(String node, StreamForms.Read read) {
+        List<byte[]> frames = new ArrayList<>();
+        frames.add(
+                ((NodeQueueClient) lab.at(node))
+                        .readInBlocks(read, new PageSink("r", frames::add)));
+        List<StreamMessage> messages = new ArrayList<>();
+        Optional<StreamPage> page = Optional.empty();
+        for (byte[] frame : frames) {
+            BinaryReader in = BinaryReader.record(frame);
+            assertThat(in.text()).isEqualTo("r");
+            page = BlockCodec.page(in, messages);
+        }
+        return page.orElseThrow();
     }
 
     @Test

@@ -15,6 +15,8 @@ import io.mpreg.api.stream.StreamInfo;
 import io.mpreg.api.stream.StreamPage;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.engine.journal.SimDisk;
+import io.mpreg.engine.queue.StreamTaker;
+import io.mpreg.engine.queue.StreamTaker.Taken;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,6 +126,35 @@ class ReplicatedStreamTest {
             awaitSnapshots();
         }
         assertThat(read()).containsExactly("once", "m1", "m2", "m3", "m4");
+    }
+
+    @Test
+    void aConfirmedRangeSurvivesItsLeaderAndBlocksGoOnAtTheNext() {
+        create(stream());
+        send(names("m", 0, 700));
+        List<Taken> got = new ArrayList<>();
+        StreamTaker.attach(
+                lab.queues("a"),
+                ConsumerSpec.of(QUEUE).from(StreamPosition.FIRST).prefetch(40),
+                got::add);
+        lab.pass(100);
+        assertThat(got).hasSize(40).allMatch(one -> one.lease() != null);
+        assertThat(lab.await(Taken.ack(got.subList(0, 25)).getLast())).isTrue();
+
+        lab.lead("b");
+        lab.pass(1_000);
+        got.clear();
+        lab.lead("a");
+        List<Taken> all = new ArrayList<>();
+        for (int round = 0; round < 100; round++) {
+            lab.pass(100);
+            all.addAll(got);
+            Taken.ack(got);
+            got.clear();
+        }
+        assertThat(all).map(Taken::offset).contains(699L).allMatch(offset -> offset >= 25);
+        assertThat(all.getLast().lease()).isNotNull();
+        assertThat(info().groups()).containsExactly(new StreamInfo.Group("", 700, 0, 0));
     }
 
     @Test

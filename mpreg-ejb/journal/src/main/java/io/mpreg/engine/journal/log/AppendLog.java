@@ -15,6 +15,7 @@ import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.journal.spi.SyncLevel;
+import io.mpreg.engine.time.WriteBurst;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -84,6 +85,10 @@ public final class AppendLog {
 
     public void wakeWriter() {
         writerWake.run();
+    }
+
+    public void wakeWriterAfterBurst() {
+        WriteBurst.wake(writerWake);
     }
 
     /**

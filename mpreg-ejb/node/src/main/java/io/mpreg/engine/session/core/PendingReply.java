@@ -7,6 +7,7 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.stream.StreamPage;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.engine.transport.Outgoing;
+import io.mpreg.engine.transport.ReadyFrame;
 import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.CallCodec;
@@ -57,7 +58,7 @@ public final class PendingReply implements Outgoing {
         return new PendingReply(session, Long.toString(number, Character.MAX_RADIX), op, started);
     }
 
-    String id() {
+    public String id() {
         return id;
     }
 
@@ -143,6 +144,20 @@ public final class PendingReply implements Outgoing {
     public void page(StreamPage page) {
         if (REPLY.compareAndSet(this, null, page)) {
             size = SizeEstimate.bounded(PageCodec.size(id, page));
+            session.answered(this, null, affectsBreaker);
+        }
+    }
+
+    /** Sends a binary message ahead of the reply; returns false if there is no room for it. */
+    public boolean offerAhead(byte[] frame) {
+        return session.replies().offerAhead(new ReadyFrame(frame));
+    }
+
+    /** Replies with a binary message that has the id of the request. */
+    public void ready(byte[] frame) {
+        ReadyFrame message = new ReadyFrame(frame);
+        if (REPLY.compareAndSet(this, null, message)) {
+            size = message.size();
             session.answered(this, null, affectsBreaker);
         }
     }
@@ -246,9 +261,16 @@ public final class PendingReply implements Outgoing {
                     called.outcome().error().isPresent() && session.supports(Feature.WORKFLOWS));
         } else if (reply instanceof StreamPage page) {
             PageCodec.page(out, id, page);
+        } else if (reply instanceof ReadyFrame ready) {
+            ready.write(out);
         } else {
             out.json(this::write);
         }
+    }
+
+    @Override
+    public byte @Nullable [] frame() {
+        return reply instanceof ReadyFrame ready ? ready.frame() : null;
     }
 
     /** The result of a compact call. */

@@ -3,6 +3,7 @@ package io.mpreg.engine.session.core;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.transport.Outgoing;
 import java.util.Map;
 
 /**
@@ -13,7 +14,7 @@ import java.util.Map;
  */
 final class ReplyLimits {
 
-    /** Replies up to this size skip the checks. */
+    /** Replies up to this size skip the checks, unless parts may have gone ahead. */
     private static final int UNCHECKED_BYTES = 64 << 10;
 
     private static final String PAGING_ADVICE = "ask for fewer at a time with 'limit'";
@@ -40,7 +41,7 @@ final class ReplyLimits {
 
     /** Sends a reply, or an error in its place. */
     void send(PendingReply answer) {
-        if (answer.size() <= UNCHECKED_BYTES) {
+        if (answer.size() <= UNCHECKED_BYTES && answer.frame() == null) {
             session.send(answer, true);
             return;
         }
@@ -68,6 +69,19 @@ final class ReplyLimits {
         }
         session.host().counts().replaced();
         session.send(answer, true);
+    }
+
+    /** Sends a part of a reply ahead of it, unless the node or the outbox lacks the room. */
+    boolean offerAhead(Outgoing part) {
+        MemoryAccount account = session.host().connectionMemory();
+        if (!account.reserve(part.size())) {
+            return false;
+        }
+        try {
+            return session.offer(part);
+        } finally {
+            account.release(part.size());
+        }
     }
 
     /** Builds the error for a reply that exceeds the frame limit. */

@@ -300,9 +300,9 @@ public final class SessionCore {
     }
 
     /** Sends a reply, or returns false if the outbox has no room for it. */
-    boolean offer(PendingReply answer) {
+    boolean offer(Outgoing reply) {
         try {
-            return host.cork().offer(outbox, answer, true);
+            return host.cork().offer(outbox, reply, true);
         } catch (RuntimeException | Error e) {
             abort(e);
             return true;

@@ -7,11 +7,14 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
+import io.mpreg.engine.queue.spi.client.LeaseSink;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
+import io.mpreg.engine.queue.spi.client.NodeLease;
 import io.mpreg.engine.queue.spi.client.NodeTakes;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.transport.Outgoing;
+import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -19,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -44,12 +48,13 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
     private final boolean longPauses;
     private final Map<String, ConsumerFeed> consumers;
     private final Map<String, ConsumerFeed> index;
+    private final FeedLeases leases;
     private volatile boolean live = true;
     private @Nullable MpregException failure;
 
     // Guarded by this.
     private @Nullable NodeConsumer consumer;
-    private @Nullable ArrayDeque<DeliveryPush> held = new ArrayDeque<>(2);
+    private @Nullable ArrayDeque<Outgoing> held = new ArrayDeque<>(2);
     private final Map<String, NodeDelivery> unsettled = new LinkedHashMap<>();
     private final DeliveryWindow<Outgoing> window;
     private long prefetch = UNKNOWN_PREFETCH;
@@ -61,7 +66,6 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
      * Creates a feed.
      *
      * @param consumers the session's feeds by consumer id
-     * @param index the session's feeds by delivery id
      */
     ConsumerFeed(
             SessionCore session,
@@ -69,13 +73,14 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
             boolean autoAck,
             boolean longPauses,
             Map<String, ConsumerFeed> consumers,
-            Map<String, ConsumerFeed> index) {
+            SessionDeliveries deliveries) {
         this.session = session;
         this.id = id;
         this.autoAck = autoAck;
         this.longPauses = longPauses;
         this.consumers = consumers;
-        this.index = index;
+        this.index = deliveries.singles;
+        this.leases = new FeedLeases(deliveries.leases, this::remember);
         this.window = new DeliveryWindow<>(session.host().settings().windowBytes());
     }
 
@@ -167,7 +172,7 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
     void open() {
         synchronized (this) {
             // The lock keeps new deliveries behind these.
-            DeliveryPush push;
+            Outgoing push;
             while (held != null && (push = held.pollFirst()) != null) {
                 if (window.admits(push)) {
                     session.send(push, false);
@@ -224,7 +229,6 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
     public void onDelivery(NodeDelivery delivery) {
         String handle = delivery.id();
         DeliveryPush push = new DeliveryPush(this, delivery, handle);
-        String forgotten = null;
         boolean goes = false;
         boolean wanted;
         synchronized (this) {
@@ -233,21 +237,13 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
                 takes.delivered();
             }
             if (wanted && !autoAck) {
-                unsettled.put(handle, delivery);
-                index.put(handle, this);
-                if (unsettled.size() > (prefetch + mostAhead) * REMEMBERED) {
-                    forgotten = unsettled.keySet().iterator().next();
-                    unsettled.remove(forgotten);
-                }
+                remember(handle, delivery);
             }
             if (wanted && held != null) {
                 held.add(push);
             } else if (wanted) {
                 goes = window.admits(push);
             }
-        }
-        if (forgotten != null) {
-            index.remove(forgotten);
         }
         if (goes) {
             session.send(push, false);
@@ -257,6 +253,66 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
         } else {
             delivery.nack(Refusal.release());
         }
+    }
+
+    private synchronized long mostRemembered() {
+        return (prefetch + mostAhead) * REMEMBERED;
+    }
+
+    private synchronized void remember(String handle, NodeDelivery delivery) {
+        unsettled.put(handle, delivery);
+        index.put(handle, this);
+        if (unsettled.size() > mostRemembered()) {
+            String forgotten = unsettled.keySet().iterator().next();
+            unsettled.remove(forgotten);
+            index.remove(forgotten);
+        }
+    }
+
+    /* A delivery that has timed out must not displace one that the client can still settle. */
+    private synchronized void remember(List<NodeDelivery> ofLease) {
+        for (NodeDelivery delivery : ofLease) {
+            if (!delivery.isSettled() || unsettled.size() < mostRemembered()) {
+                remember(delivery.id(), delivery);
+            }
+        }
+    }
+
+    @Override
+    public Optional<LeaseSink> leases() {
+        return !autoAck && session.isBinary() && session.supports(Feature.BLOCKS)
+                ? Optional.of(new LeaseSink(session.host().settings().maxFrame(), this::onLease))
+                : Optional.empty();
+    }
+
+    private void onLease(NodeLease lease, byte[] frame) {
+        if (push(lease, frame)) {
+            leases.dissolveBeyond(mostRemembered());
+        } else {
+            lease.release();
+        }
+    }
+
+    private boolean push(NodeLease lease, byte[] frame) {
+        BlockPush push;
+        boolean goes;
+        synchronized (this) {
+            if (!live) {
+                return false;
+            }
+            push = new BlockPush(this, leases.add(lease), lease.places().cardinality(), frame);
+            if (held != null) {
+                held.add(push);
+                return true;
+            }
+            goes = window.admits(push);
+        }
+        if (goes) {
+            session.send(push, false);
+        } else {
+            refill();
+        }
+        return true;
     }
 
     /*
@@ -302,6 +358,7 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
     /** Cancels the consumer. The client may still settle the deliveries it has received. */
     void close() {
         end(ConsumerEnd.CLOSED);
+        leases.dissolveBeyond(0);
     }
 
     /** Ends the consumer and gives up its deliveries, after a disconnect or a replacement. */
@@ -323,6 +380,7 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
 
     /** Forgets the unsettled deliveries. */
     void forget() {
+        leases.forget();
         List<String> gone;
         synchronized (this) {
             gone = List.copyOf(unsettled.keySet());

@@ -16,6 +16,7 @@ import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.BlockCodec;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.queue.ConsumerForms;
@@ -27,14 +28,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /** The consumer operations of one session, with its consumers and unsettled deliveries. */
 public final class ConsumerOperations {
 
     private final SessionCore session;
     private final Map<String, ConsumerFeed> consumers = new ConcurrentHashMap<>();
-    private final Map<String, ConsumerFeed> deliveries = new ConcurrentHashMap<>();
+    private final SessionDeliveries deliveries = new SessionDeliveries();
 
     /** Cancelled consumers whose deliveries the client may still settle. */
     private final ArrayDeque<ConsumerFeed> draining = new ArrayDeque<>(0);
@@ -185,7 +187,7 @@ public final class ConsumerOperations {
         }
         List<CompletableFuture<Boolean>> acks = new ArrayList<>(ids.size());
         for (String id : ids) {
-            NodeDelivery delivery = take(id);
+            NodeDelivery delivery = deliveries.take(id);
             if (delivery != null) {
                 acks.add(delivery.ack().toCompletableFuture());
             }
@@ -208,7 +210,7 @@ public final class ConsumerOperations {
     }
 
     private void ack(long number, String id, long started) {
-        NodeDelivery delivery = take(id);
+        NodeDelivery delivery = deliveries.take(id);
         CompletionStage<Boolean> outcome =
                 delivery == null ? CompletableFuture.completedFuture(false) : delivery.ack();
         outcome.whenComplete(
@@ -224,46 +226,38 @@ public final class ConsumerOperations {
 
     /** Handles a batch of compact acknowledgements. */
     public void ack(long number, List<String> ids) {
-        long started = session.host().platform().clock().nanos();
-        session.runInOrder(
-                () -> ack(number, ids, started),
-                refusal -> session.refuse(number, "queue.ack", started, refusal));
+        ackAll(number, ids.size(), () -> deliveries.ack(ids));
     }
 
-    private void ack(long number, List<String> ids, long started) {
-        BitSet failed = new BitSet(ids.size());
-        List<NodeDelivery> found = new ArrayList<>(ids.size());
-        int[] places = new int[ids.size()];
-        for (int place = 0; place < places.length; place++) {
-            NodeDelivery delivery = take(ids.get(place));
-            if (delivery == null) {
-                failed.set(place);
-            } else {
-                places[found.size()] = place;
-                found.add(delivery);
-            }
-        }
-        NodeDelivery.ackAll(found)
-                .whenComplete(
-                        (done, failure) -> {
-                            if (failure != null) {
-                                session.refuse(number, "queue.ack", started, failure);
-                                return;
-                            }
-                            for (int i = done.nextClearBit(0); i < found.size(); ) {
-                                failed.set(places[i]);
-                                i = done.nextClearBit(i + 1);
-                            }
-                            session.requests().completed("queue.ack", 1, started);
-                            session.send(new BatchAckReply(number, places.length, failed), true);
-                        });
+    /** Handles the acknowledgement of a range. */
+    public void ack(long number, BlockCodec.Range range) {
+        ackAll(number, range.count(), () -> deliveries.ack(range));
+    }
+
+    private void ackAll(long number, int count, Supplier<CompletionStage<BitSet>> settling) {
+        long started = session.host().platform().clock().nanos();
+        BiConsumer<BitSet, Throwable> reply =
+                (settled, failure) -> {
+                    if (failure != null) {
+                        session.refuse(number, "queue.ack", started, failure);
+                        return;
+                    }
+                    BitSet failed = new BitSet(count);
+                    failed.set(0, count);
+                    failed.andNot(settled);
+                    session.requests().completed("queue.ack", 1, started);
+                    session.send(new BatchAckReply(number, count, failed), true);
+                };
+        session.runInOrder(
+                () -> settling.get().whenComplete(reply),
+                refusal -> session.refuse(number, "queue.ack", started, refusal));
     }
 
     private CompletionStage<Boolean> nack(ConsumerForms.Nack nack) {
         // If the nack is refused, the delivery must remain unsettled.
         CompletionStage<Boolean> outcome =
                 find(nack.delivery()).reject(nack.refusal(), nack.exception());
-        take(nack.delivery());
+        deliveries.take(nack.delivery());
         return outcome;
     }
 
@@ -281,25 +275,18 @@ public final class ConsumerOperations {
 
     /* The delivery may have been settled meanwhile. */
     private void passed(String id) {
-        ConsumerFeed feed = deliveries.get(id);
-        NodeDelivery delivery = feed == null ? null : feed.find(id);
+        NodeDelivery delivery = deliveries.find(id);
         if (delivery != null) {
             delivery.passed();
         }
     }
 
     private NodeDelivery find(String id) {
-        ConsumerFeed feed = deliveries.get(id);
-        NodeDelivery delivery = feed == null ? null : feed.find(id);
+        NodeDelivery delivery = deliveries.find(id);
         if (delivery == null) {
             throw MpregRequestException.notFound("delivery", id);
         }
         return delivery;
-    }
-
-    private @Nullable NodeDelivery take(String id) {
-        ConsumerFeed feed = deliveries.remove(id);
-        return feed == null ? null : feed.take(id);
     }
 
     public void close() {
@@ -310,6 +297,6 @@ public final class ConsumerOperations {
             draining.clear();
         }
         cancelled.forEach(ConsumerFeed::abortQuietly);
-        deliveries.clear();
+        deliveries.singles.clear();
     }
 }

@@ -126,6 +126,14 @@ public final class QueueCapacity {
         heap.adjustTo(messages.taken());
     }
 
+    /** Counts messages that enter or leave the window of a stream's group together. */
+    public void countStreamed(int change) {
+        messages.force(change);
+        if (!closed) {
+            heap.adjustTo(messages.taken());
+        }
+    }
+
     /** Sets the number of dead letters that count as messages. Guarded by the queue's lock. */
     public void countDead(int count) {
         int more = count - dead;

@@ -23,8 +23,8 @@ public final class AcknowledgeRate {
         this.then = shared.platform.clock().nanos();
     }
 
-    void count() {
-        count.increment();
+    void count(int acknowledgements) {
+        count.add(acknowledgements);
     }
 
     public synchronized double perSecond() {

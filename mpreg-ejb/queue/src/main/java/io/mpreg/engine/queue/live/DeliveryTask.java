@@ -16,6 +16,7 @@ import io.mpreg.engine.queue.state.Candidate.Verdict;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.Crashes;
 import io.mpreg.engine.queue.state.Dispatcher;
+import io.mpreg.engine.queue.stream.LiveStream;
 import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.Scheduler;
@@ -55,6 +56,10 @@ final class DeliveryTask implements CooperativeTask {
     // Used only within a turn.
     private final LocalDelivery[] batch = new LocalDelivery[BATCH];
     private final ReadAhead ahead;
+
+    /** Null unless the listener takes blocks. */
+    private final @Nullable BlockLoader blocks;
+
     private int handed;
 
     /** The deliveries at the start of the batch that an earlier turn has left. */
@@ -79,6 +84,7 @@ final class DeliveryTask implements CooperativeTask {
         this.listener = request.listener();
         this.autoAck = request.spec().autoAck();
         this.ahead = new ReadAhead(live, BATCH);
+        this.blocks = listener.leases().map(sink -> new BlockLoader(consumer, sink)).orElse(null);
     }
 
     void wake() {
@@ -111,7 +117,7 @@ final class DeliveryTask implements CooperativeTask {
                 return false;
             }
             if (count == Dispatcher.LOAD) {
-                live.stream().orElseThrow().load(consumer);
+                load(live.stream().orElseThrow());
                 left -= BATCH;
                 continue;
             }
@@ -131,6 +137,21 @@ final class DeliveryTask implements CooperativeTask {
             consumer.markAvailable(live.shared().now());
         }
         return true;
+    }
+
+    private void load(LiveStream stream) {
+        if (blocks != null) {
+            setRunner(Thread.currentThread());
+            try {
+                if (blocks.deliver(stream)) {
+                    consumer.markAvailable(live.shared().now());
+                    return;
+                }
+            } finally {
+                setRunner(null);
+            }
+        }
+        stream.load(consumer);
     }
 
     /** Returns null, or the future that the rest of the batch has to wait for. */

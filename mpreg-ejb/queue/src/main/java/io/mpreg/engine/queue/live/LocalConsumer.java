@@ -9,6 +9,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
+import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
@@ -304,6 +305,13 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer {
     @Override
     protected LocalDelivery newDelivery(Copy copy, long number) {
         return new LocalDelivery(this, copy, number);
+    }
+
+    @Override
+    protected LocalDelivery newLeasedDelivery(Copy copy, long number, MessageContent envelope) {
+        LocalDelivery delivery = newDelivery(copy, number);
+        delivery.leased(envelope);
+        return delivery;
     }
 
     @Override

@@ -34,7 +34,7 @@ public final class LocalDelivery extends DeliveryState
         implements NodeDelivery, DistantConsumer.Delivered {
 
     /** Smaller payloads are not worth unloading and reading again. */
-    private static final int LONG = 16 << 10;
+    static final int LONG = 16 << 10;
 
     private static final Payload NOTHING = new Payload("", new byte[0]);
 
@@ -179,6 +179,12 @@ public final class LocalDelivery extends DeliveryState
     /** Returns whether the payload was unloaded. */
     boolean isBare() {
         return bare;
+    }
+
+    /** Sets the content of a leased message without its payload, which the client has already. */
+    void leased(MessageContent envelope) {
+        bare = true;
+        content = envelope;
     }
 
     /** Sets the content that was read ahead. */

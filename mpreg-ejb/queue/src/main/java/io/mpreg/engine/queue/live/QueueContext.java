@@ -66,6 +66,8 @@ public final class QueueContext {
     /** The bytes that were read ahead and are not delivered yet. */
     public final BoundedCounter readAhead;
 
+    final BlockWriters blockWriters;
+
     /** The messages that full queues have taken. */
     public final LongAdder beyondLimits;
 
@@ -125,6 +127,7 @@ public final class QueueContext {
         this.expiryWatchers = new CopyOnWriteArrayList<>();
         this.account = memory.account("queues");
         this.contentMemory = new QueueMemory(account, settings.cacheBytes());
+        this.blockWriters = new BlockWriters();
         this.readAhead =
                 new BoundedCounter(
                         Math.max(MIN_READ_AHEAD_BYTES, settings.cacheBytes() / AHEAD_PART));
@@ -154,6 +157,7 @@ public final class QueueContext {
         this.account = own.account;
         this.contentMemory = own.contentMemory;
         this.readAhead = own.readAhead;
+        this.blockWriters = own.blockWriters;
         this.watchers = own.watchers;
         this.routing = name -> false;
         this.takeOverWatchers = own.takeOverWatchers;

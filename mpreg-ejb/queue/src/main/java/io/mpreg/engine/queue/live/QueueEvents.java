@@ -15,12 +15,17 @@ import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.OwnerSettings;
+import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.state.BlockHeads;
+import io.mpreg.engine.queue.state.Lease;
 import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.Payloads;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +46,8 @@ public final class QueueEvents {
     private static final long[] NO_SEQUENCES = {};
 
     private static final String ENQUEUED = "queue.enqueued";
+    private static final String DELIVERED = "queue.delivered";
+    private static final String ACKNOWLEDGED = "queue.acknowledged";
 
     private static final int MAX_CHUNK = 64;
 
@@ -71,7 +78,8 @@ public final class QueueEvents {
 
     /** Returns an object whose {@code toString} is the message's correlation id. */
     public static Object correlation(MessageContent content, Ulid id) {
-        String given = content.headers().values().get(Headers.CORRELATION_ID);
+        Map<String, String> headers = content.headers().values();
+        String given = headers.isEmpty() ? null : headers.get(Headers.CORRELATION_ID);
         return given != null ? given : id;
     }
 
@@ -233,14 +241,7 @@ public final class QueueEvents {
             QueueTopics topics, LocalDelivery delivery, MessageContent content, long waited) {
         long latency = waited < 0 ? 0 : Math.max(1, waited * QueueContext.NANOS_PER_MILLI);
         Map<String, String> details = delivery.consumer().details;
-        record(
-                "queue.delivered",
-                delivery.messageId(),
-                content,
-                latency,
-                true,
-                details,
-                NO_SEQUENCE);
+        record(DELIVERED, delivery.messageId(), content, latency, true, details, NO_SEQUENCE);
         publish(topics, topics.processing, delivery, content, details);
     }
 
@@ -265,17 +266,93 @@ public final class QueueEvents {
             // processing times separately.
             operations.increment();
             monitor.remember(
-                    event(
-                            "queue.acknowledged",
-                            delivery.messageId(),
-                            content,
-                            latency,
-                            true,
-                            details),
+                    event(ACKNOWLEDGED, delivery.messageId(), content, latency, true, details),
                     millis);
         }
         trace(Spans.Step.PROCESS, topics, content, latency, true);
         publish(topics, topics.completed, delivery, content, details);
+    }
+
+    /** Returns whether deliveries or acknowledgements have events with their payloads. */
+    boolean reportsSingly(QueueTopics topics) {
+        return topics.processing.reachesAnyone() || topics.completed.reachesAnyone();
+    }
+
+    /** Reports the deliveries of a lease. As in a batch, only the first is measured. */
+    void delivered(LocalConsumer consumer, Lease lease, BitSet places) {
+        int first = places.nextSetBit(0);
+        StoredHead head = lease.block().head(first);
+        long waited = shared.millis() - head.sentAt();
+        boolean measured =
+                head.terms().notBefore() == 0
+                        && head.terms().orderingKey().isEmpty()
+                        && waited >= 0
+                        && waited <= shared.now() - consumer.availableSince();
+        if (measured) {
+            shared.router.measured(TrafficClass.QUEUE, (double) waited);
+        }
+        record(
+                DELIVERED,
+                head.id(),
+                lease.block().envelope(first),
+                measured ? Math.max(1, waited * QueueContext.NANOS_PER_MILLI) : 0,
+                true,
+                consumer.details,
+                NO_SEQUENCE);
+        remember(DELIVERED, consumer, lease.block(), places, first + 1, 0);
+    }
+
+    /** Reports the acknowledgements at some places of a lease, at a monotonic time. */
+    void acknowledged(LocalConsumer consumer, Lease lease, BitSet places, long nanos) {
+        long latency = Math.max(1, nanos - lease.handedAt());
+        remember(ACKNOWLEDGED, consumer, lease.block(), places, 0, latency);
+        if (monitor.spans() != null) {
+            QueueTopics topics = consumer.live.topics();
+            for (int at = places.nextSetBit(0); at >= 0; at = places.nextSetBit(at + 1)) {
+                trace(Spans.Step.PROCESS, topics, lease.block().envelope(at), latency, true);
+            }
+        }
+    }
+
+    /** Counts the events of the places from one on, and adds them to the timeline in chunks. */
+    private void remember(
+            String type,
+            LocalConsumer consumer,
+            BlockHeads block,
+            BitSet places,
+            int start,
+            long latency) {
+        long millis = shared.millis();
+        int from = monitor.watches(MpregSystem.QUEUE) ? places.nextSetBit(start) : -1;
+        while (from >= 0) {
+            int to = endOfChunk(block, from, places.nextClearBit(from));
+            long place = monitor.reserve(MpregSystem.QUEUE, to - from);
+            EventChunk chunk = new EventChunk(type, MpregSystem.QUEUE, consumer.details, to - from);
+            for (int i = from; i < to; i++) {
+                Ulid id = block.head(i).id();
+                MessageContent envelope = block.envelope(i);
+                chunk.add(id, correlation(envelope, id), topic(envelope), millis, latency);
+            }
+            if (place >= 0) {
+                monitor.place(place, chunk, millis);
+            } else {
+                for (int i = 0; i < chunk.size(); i++) {
+                    monitor.remember(chunk.event(i), millis);
+                }
+            }
+            operations.add(to - from);
+            from = places.nextSetBit(to);
+        }
+    }
+
+    private static int endOfChunk(BlockHeads block, int from, int end) {
+        int limit = Math.min(end, from + MAX_CHUNK);
+        boolean hasTopic = block.envelope(from).topic().isPresent();
+        int to = from + 1;
+        while (to < limit && block.envelope(to).topic().isPresent() == hasTopic) {
+            to++;
+        }
+        return to;
     }
 
     /** Reports a delivery that was returned without failing. */

@@ -79,7 +79,7 @@ public final class Settlements {
     }
 
     private void acknowledged(LocalDelivery delivery, long now, long millis) {
-        queue.rate().count();
+        queue.rate().count(1);
         if (delivery.isLoaded()) {
             shared.events.acknowledged(queue.topics(), delivery, delivery.head(), now, millis);
         }

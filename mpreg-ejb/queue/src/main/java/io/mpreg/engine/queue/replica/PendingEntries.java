@@ -12,6 +12,7 @@ import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.store.RecordFormats;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.WriteBurst;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +50,9 @@ final class PendingEntries {
     private final String node;
     private final Leadership leadership;
 
+    /** Wakes the thread that proposes the entries. */
+    private final Runnable leader;
+
     // Guarded by this.
     private final ArrayDeque<CommandBatch> waiting = new ArrayDeque<>();
     private final ArrayDeque<CommandBatch> proposed = new ArrayDeque<>();
@@ -59,6 +63,7 @@ final class PendingEntries {
         this.shared = shared;
         this.node = node;
         this.leadership = leadership;
+        this.leader = leadership::wake;
         this.clockOffset = leadership.clockOffset();
         this.commandBytes = leadership.maxBytes() / 2 - FRAMING_BYTES;
         this.deposed =
@@ -177,7 +182,7 @@ final class PendingEntries {
     void write(boolean first, Progress progress, Consumer<CommandBatch> command) {
         synchronized (this) {
             if (!sealed) {
-                CommandBatch batch = batch(first);
+                CommandBatch batch = batch(first, leader);
                 command.accept(batch);
                 batch.notifies(progress);
                 return;
@@ -187,10 +192,10 @@ final class PendingEntries {
     }
 
     private CommandBatch batchFor(StoredMessage message) {
-        CommandBatch batch = batch(false);
+        CommandBatch batch = batch(false, () -> WriteBurst.wake(leader));
         if (batch.messageBytes() == 0 && !proposed.isEmpty()) {
             // Its first send may end the gathering.
-            leadership.wake();
+            WriteBurst.wake(leader);
         }
         if (message.origin().repeat() && leadership.hasWitness()) {
             batch.keepRepeats();
@@ -198,10 +203,10 @@ final class PendingEntries {
         return batch;
     }
 
-    private CommandBatch batch(boolean fresh) {
+    private CommandBatch batch(boolean fresh, Runnable wake) {
         CommandBatch last = waiting.peekLast();
         if (last == null || fresh || last.isFull(commandBytes)) {
-            leadership.wake();
+            wake.run();
             last = new CommandBatch(shared.millis() + clockOffset);
             waiting.add(last);
         }

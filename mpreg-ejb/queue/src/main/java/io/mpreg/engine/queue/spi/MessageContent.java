@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.spi;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -19,6 +20,13 @@ public record MessageContent(Optional<String> topic, Headers headers, Payload pa
         Objects.requireNonNull(topic, "topic");
         Objects.requireNonNull(headers, "headers");
         Objects.requireNonNull(payload, "payload");
+    }
+
+    /** Returns this topic, headers and content type with a copy of a buffer's remaining bytes. */
+    public MessageContent withPayload(ByteBuffer bytes) {
+        byte[] copy = new byte[bytes.remaining()];
+        bytes.get(bytes.position(), copy);
+        return new MessageContent(topic, headers, new Payload(payload.contentType(), copy));
     }
 
     /** Returns the approximate size in bytes. */

@@ -48,8 +48,15 @@ public record QueueGauges(
      * @param missedHere the messages that each group has missed since this node began to serve it
      * @param fullWindows the number of times that a group began to wait, because too many of its
      *     messages were unsettled
+     * @param leased the deliveries in blocks
+     * @param expanded the part of those that needed a state of their own later
      */
-    public record Stream(StreamInfo info, Map<String, Long> missedHere, long fullWindows) {}
+    public record Stream(
+            StreamInfo info,
+            Map<String, Long> missedHere,
+            long fullWindows,
+            long leased,
+            long expanded) {}
 
     /**
      * The counts since the node's start, and the rates of the last ten seconds.

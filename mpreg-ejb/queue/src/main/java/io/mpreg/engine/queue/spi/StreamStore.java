@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +96,17 @@ public interface StreamStore {
      * @return the offset at which to go on; above {@code from} if that is below {@link #next}
      * @throws MpregException {@link io.mpreg.api.ErrorCode#STORAGE} if a file cannot be read now
      */
-    long read(long from, int maxRecords, int maxBytes, Sink sink);
+    default long read(long from, int maxRecords, int maxBytes, Sink sink) {
+        return scan(
+                from,
+                maxRecords,
+                maxBytes,
+                (offset, head, envelope, payload) ->
+                        sink.message(offset, head, envelope.withPayload(payload)));
+    }
+
+    /** Works like {@link #read}, but leaves the payloads in the buffer of the read. */
+    long scan(long from, int maxRecords, int maxBytes, RecordSink sink);
 
     /**
      * Returns the offset of the first retained message that was sent at or after a time; {@link
@@ -153,6 +164,19 @@ public interface StreamStore {
          * @param head has the stream's queue number; its groups are of no account
          */
         void message(long offset, StoredHead head, MessageContent content);
+    }
+
+    /** Receives the messages of a scan. It is called without a lock of the store. */
+    @FunctionalInterface
+    interface RecordSink {
+
+        /**
+         * Receives one message.
+         *
+         * @param envelope its content with an empty payload; neighbours may share it
+         * @param payload valid only during the call
+         */
+        void record(long offset, StoredHead head, MessageContent envelope, ByteBuffer payload);
     }
 
     /** An {@link #append} that is part of an atomic write. */

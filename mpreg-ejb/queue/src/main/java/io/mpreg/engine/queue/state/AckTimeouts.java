@@ -13,11 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The deliveries in flight, ordered by acknowledgement deadline. All start with the same timeout,
- * so a linked list suffices; only extended ones are sorted. Guarded by the queue's lock.
+ * so a linked list suffices; only extended ones and those of leases are sorted. Guarded by the
+ * queue's lock.
  */
 final class AckTimeouts<D extends TimedDelivery<D>> {
 
-    private final TreeSet<D> extended =
+    private final TreeSet<D> sorted =
             new TreeSet<>(
                     Comparator.comparingLong((D d) -> d.deadline)
                             .thenComparingLong(d -> d.number()));
@@ -34,7 +35,7 @@ final class AckTimeouts<D extends TimedDelivery<D>> {
 
     long next() {
         long list = first == null ? Deadlines.NEVER : first.deadline;
-        return extended.isEmpty() ? list : Math.min(list, extended.first().deadline);
+        return sorted.isEmpty() ? list : Math.min(list, sorted.first().deadline);
     }
 
     void add(D delivery, long deadline) {
@@ -46,6 +47,16 @@ final class AckTimeouts<D extends TimedDelivery<D>> {
             last.after = delivery;
         }
         last = delivery;
+        count(delivery);
+    }
+
+    /** Adds a delivery whose deadline may be before that of the last one. */
+    void insert(D delivery, long deadline) {
+        sort(delivery, deadline);
+        count(delivery);
+    }
+
+    private void count(D delivery) {
         size++;
         if (byNumber != null) {
             byNumber.put(delivery.number(), delivery);
@@ -70,8 +81,8 @@ final class AckTimeouts<D extends TimedDelivery<D>> {
     }
 
     private void unlink(D delivery) {
-        if (delivery.extended) {
-            extended.remove(delivery);
+        if (delivery.sorted) {
+            sorted.remove(delivery);
             return;
         }
         if (delivery.before == null) {
@@ -92,8 +103,13 @@ final class AckTimeouts<D extends TimedDelivery<D>> {
     void extend(D delivery, long deadline) {
         unlink(delivery);
         delivery.extended = true;
+        sort(delivery, deadline);
+    }
+
+    private void sort(D delivery, long deadline) {
+        delivery.sorted = true;
         delivery.deadline = deadline;
-        extended.add(delivery);
+        sorted.add(delivery);
     }
 
     /** Returns the overdue deliveries without removing them. */
@@ -102,7 +118,7 @@ final class AckTimeouts<D extends TimedDelivery<D>> {
         for (D d = first; d != null && d.deadline <= now; d = d.after) {
             due.add(d);
         }
-        for (D d : extended) {
+        for (D d : sorted) {
             if (d.deadline > now) {
                 break;
             }
@@ -127,6 +143,6 @@ final class AckTimeouts<D extends TimedDelivery<D>> {
         for (D d = first; d != null; d = d.after) {
             sink.accept(d);
         }
-        extended.forEach(sink);
+        sorted.forEach(sink);
     }
 }

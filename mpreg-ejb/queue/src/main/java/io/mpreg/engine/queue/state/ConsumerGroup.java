@@ -2,7 +2,9 @@ package io.mpreg.engine.queue.state;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,9 @@ public final class ConsumerGroup {
 
     /** The consumers that skip nothing, have credit and wait for a message. */
     final ArrayDeque<ConsumerState> idle = new ArrayDeque<>(1);
+
+    /** The ordering keys that {@link Leases} hold, each with the offset of its message. */
+    final Map<String, Long> leasedKeys = new HashMap<>(0);
 
     /** The deliveries that {@link Crashes} has watched since the queue was taken over. */
     int watched;

@@ -4,6 +4,7 @@ import io.mpreg.engine.queue.spi.ConsumerGauges;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.ConsumerSharing;
+import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.QueueCounters.EventRate;
 import java.util.ArrayDeque;
@@ -146,6 +147,11 @@ public abstract class ConsumerState {
     /** Creates a delivery of a copy. Called under the lock, so it must do nothing else. */
     protected abstract DeliveryState newDelivery(Copy copy, long number);
 
+    /** Creates the delivery of a leased message, whose content without the payload is known. */
+    protected DeliveryState newLeasedDelivery(Copy copy, long number, MessageContent envelope) {
+        return newDelivery(copy, number);
+    }
+
     /** Creates a delivery of a FIRE_AND_FORGET message, under the same rule. */
     protected abstract DeliveryState newUrgentDelivery(
             StoredMessage message, long number, long now);
@@ -260,12 +266,12 @@ public abstract class ConsumerState {
         return grant == null && urgent.size() < limit;
     }
 
-    final void countAcknowledgement(long now) {
+    final void countAcknowledgements(long now, int count) {
         if (acknowledging == null) {
             acknowledging = new EventRate(now);
         }
-        acknowledged++;
-        acknowledging.count(now);
+        acknowledged += count;
+        acknowledging.count(now, count);
     }
 
     public final ConsumerGauges gauges(long now) {

@@ -382,8 +382,8 @@ public sealed class Copy {
         final GroupFeed feed;
         private volatile long missed;
 
-        Streamed(LoadedMessage message, long since, int group, GroupFeed feed) {
-            super(~message.offset(), message.head(), message.content().size(), since, group);
+        Streamed(long offset, StoredHead head, int size, long since, int group, GroupFeed feed) {
+            super(~offset, head, size, since, group);
             this.feed = feed;
         }
 

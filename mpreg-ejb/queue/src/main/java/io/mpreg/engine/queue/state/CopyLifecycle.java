@@ -98,6 +98,8 @@ final class CopyLifecycle {
                             on(NEW, FOUND_BACKING_OFF, BACKOFF, CLAIM_KEY, SET_TIMER),
                             on(NEW, FOUND_DEAD, DEAD, KEEP_DEAD),
                             on(NEW, FOUND_HELD, HELD, CLAIM_KEY),
+                            // A message of a lease, which its consumer has already.
+                            on(NEW, DELIVER, DELIVERED, CLAIM_KEY),
                             on(NEW, DISCARD, DONE, STORE_DONE),
                             on(SCHEDULED, OFFER, READY, ENQUEUE),
                             on(
@@ -224,6 +226,9 @@ final class CopyLifecycle {
     /** Null unless the queue is that of a persistent name. */
     @Nullable SubscriptionRules subscription;
 
+    /** Null unless the queue is a stream. */
+    @Nullable Leases leases;
+
     private final int queue;
     private boolean keepsDead;
     private final QueueStep step;
@@ -319,7 +324,7 @@ final class CopyLifecycle {
         for (int i = 0; i < row.actions().size(); i++) {
             switch (row.actions().get(i)) {
                 case ENQUEUE -> {
-                    ready(copy).add(copy);
+                    claiming(copy).add(copy);
                     wake(copy);
                 }
                 case REQUEUE -> {
@@ -327,7 +332,7 @@ final class CopyLifecycle {
                     wake(copy);
                 }
                 case DEQUEUE -> leave(copy, true);
-                case CLAIM_KEY -> ready(copy).claimKey(copy);
+                case CLAIM_KEY -> claiming(copy).claimKey(copy);
                 case FREE_KEY -> leave(copy, false);
                 case SET_TIMER -> {
                     schedule.delay(copy, due);
@@ -477,6 +482,16 @@ final class CopyLifecycle {
         return copy instanceof Copy.Directed directed
                 ? directed.target.ready
                 : groups.at(copy.group).ready;
+    }
+
+    /** Returns the line of a copy that is about to claim its key, which a lease may hold. */
+    private ReadyCopies claiming(Copy copy) {
+        if (leases != null
+                && copy.terms.orderingKey().isPresent()
+                && !(copy instanceof Copy.Directed)) {
+            leases.expandHolder(groups.at(copy.group), copy.terms.orderingKey().get());
+        }
+        return ready(copy);
     }
 
     private void wake(Copy copy) {

@@ -55,12 +55,15 @@ public final class Crashes {
         ConsumerGroup group = delivery.consumer().group;
         if (applies
                 && (copy.crashes() > 0
-                        || (copy.is(Copy.SEEN)
-                                && deliveries.takenOver
-                                && group.watched < window(delivery.consumer())))) {
+                        || (copy.is(Copy.SEEN) && watchesSeen(delivery.consumer())))) {
             group.watched++;
             delivery.watch = Watch.DUE;
         }
+    }
+
+    /** Returns whether a consumer's next delivery is watched if a listener may have had it. */
+    boolean watchesSeen(ConsumerState consumer) {
+        return applies && deliveries.takenOver && consumer.group.watched < window(consumer);
     }
 
     /**
@@ -98,13 +101,10 @@ public final class Crashes {
     }
 
     /** Counts the loss of a consumer, before its deliveries are taken back. */
-    @SuppressWarnings("ReferenceEquality") // the same instance
     void lost(ConsumerState consumer) {
         List<DeliveryState> oldest =
-                deliveries
-                        .inFlight
-                        .select(one -> applies && one.consumer() == consumer && one.handedAt() >= 0)
-                        .stream()
+                deliveries.of(consumer).stream()
+                        .filter(one -> applies && one.handedAt() >= 0)
                         .sorted(Comparator.comparingLong(DeliveryState::number))
                         .limit(window(consumer))
                         .toList();

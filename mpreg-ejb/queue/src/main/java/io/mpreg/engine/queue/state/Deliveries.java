@@ -32,6 +32,7 @@ public final class Deliveries {
     /** The pause after a rollback: none before the queue's own retries, then that of long ones. */
     public static final long ROLLBACK_PAUSE = -2;
 
+    /** The deliveries with copies, which lack those of {@link Leases}; see {@link #expanded}. */
     final AckTimeouts<DeliveryState> inFlight = new AckTimeouts<>();
 
     /** Null unless the deliveries have limits. */
@@ -91,7 +92,7 @@ public final class Deliveries {
             // at the first that is not due. With a shorter timeout, a new delivery could be due
             // before older ones and be noticed late. So extend() moves the older ones, with
             // unchanged deadlines, to a separate set that is sorted by deadline.
-            inFlight.select(any -> true).forEach(d -> inFlight.extend(d, d.deadline()));
+            expanded().select(any -> true).forEach(d -> inFlight.extend(d, d.deadline()));
         }
         redelivery = new RedeliveryPolicy(changed, limits.maxBackoff());
         if (copies.subscription == null) {
@@ -232,6 +233,38 @@ public final class Deliveries {
         return delivery;
     }
 
+    // Leases
+
+    /** Returns the first of some consecutive delivery numbers. */
+    long reserveNumbers(int count) {
+        nextNumber += count;
+        return nextNumber - count;
+    }
+
+    /** Makes the ordinary delivery of a leased message, which its consumer has already. */
+    DeliveryState adopt(Lease lease, int place, Copy copy) {
+        copies.fire(copy, Event.DELIVER);
+        lease.consumer.bytesLeft -= copy.size;
+        DeliveryState delivery =
+                lease.consumer.newLeasedDelivery(
+                        copy, lease.firstNumber + place, lease.block().envelope(place));
+        delivery.handed(lease.handedAt());
+        inFlight.insert(delivery, lease.deadline);
+        return delivery;
+    }
+
+    /** Returns all deliveries in flight, for which it expands the leases. */
+    AckTimeouts<DeliveryState> expanded() {
+        return expanded(any -> true);
+    }
+
+    private AckTimeouts<DeliveryState> expanded(Predicate<Lease> wanted) {
+        if (copies.leases != null) {
+            copies.leases.expand(wanted);
+        }
+        return inFlight;
+    }
+
     // Settling. A command does nothing if the delivery is already settled, or if it has no Copy
     // (the queue's entry for the message, which only a FIRE_AND_FORGET delivery can lack). A
     // command with a boolean result then returns false.
@@ -248,8 +281,8 @@ public final class Deliveries {
         if (!settle(delivery)) {
             return false;
         }
-        counters.acknowledged(step.now(), nanos, delivery.handedAt());
-        delivery.consumer().countAcknowledgement(step.now());
+        counters.acknowledged(step.now(), nanos, delivery.handedAt(), 1);
+        delivery.consumer().countAcknowledgements(step.now(), 1);
         if (delivery.copy() instanceof Copy.Directed copy) {
             fanOut.acknowledge(copy);
         } else {
@@ -504,12 +537,8 @@ public final class Deliveries {
     }
 
     /** Takes back the deliveries that a consumer which has ended will not settle. */
-    @SuppressWarnings("ReferenceEquality") // the same instance
     void takeBack(ConsumerState consumer, Predicate<DeliveryState> filter) {
-        if (consumer.unsettled > 0) {
-            inFlight.select(d -> d.consumer() == consumer && filter.test(d))
-                    .forEach(this::giveBack);
-        }
+        of(consumer).stream().filter(filter).toList().forEach(this::giveBack);
     }
 
     void dropUrgent(ConsumerState consumer) {
@@ -549,7 +578,13 @@ public final class Deliveries {
     }
 
     void timeOutDue() {
-        inFlight.due(step.now()).forEach(this::timeOut);
+        expanded(lease -> lease.deadline <= step.now()).due(step.now()).forEach(this::timeOut);
+    }
+
+    /** Returns the earliest deadline of a delivery. */
+    long nextDeadline() {
+        long leased = copies.leases == null ? Deadlines.NEVER : copies.leases.nextDeadline();
+        return Math.min(leased, inFlight.next());
     }
 
     /*
@@ -609,16 +644,26 @@ public final class Deliveries {
 
     /** Returns the deliveries in flight of a group's own copies. */
     List<DeliveryState> of(ConsumerGroup group) {
-        return inFlight.select(delivery -> delivery.copy().group == group.bit);
+        return expanded(lease -> lease.consumer.group.bit == group.bit)
+                .select(delivery -> delivery.copy().group == group.bit);
+    }
+
+    /** Returns the deliveries in flight of a consumer. */
+    @SuppressWarnings("ReferenceEquality") // the same instance
+    List<DeliveryState> of(ConsumerState consumer) {
+        return consumer.unsettled == 0
+                ? List.of()
+                : expanded(lease -> lease.consumer == consumer)
+                        .select(delivery -> delivery.consumer() == consumer);
     }
 
     /** Returns the number of deliveries in flight. */
     public int unsettled() {
-        return inFlight.size();
+        return inFlight.size() + (copies.leases == null ? 0 : copies.leases.openMessages());
     }
 
     /** Returns the unsettled deliveries that have reached their listeners. */
     public List<DeliveryState> handedOver() {
-        return inFlight.select(delivery -> delivery.handedAt() >= 0);
+        return expanded().select(delivery -> delivery.handedAt() >= 0);
     }
 }

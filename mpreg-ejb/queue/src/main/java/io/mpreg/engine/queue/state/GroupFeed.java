@@ -6,8 +6,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * One consumer group's way through a stream during one epoch: its cursor, and the <i>window</i> of
- * open offsets that are on the heap as copies. A seek replaces the whole feed, so a load or a dead
- * letter that was under way changes only the old one. Guarded by the queue's lock.
+ * open offsets that are on the heap as copies or in leases. A seek replaces the whole feed, so a
+ * load or a dead letter that was under way changes only the old one. Guarded by the queue's lock.
  *
  * <p>Every open offset below the <i>load position</i> is in the window, and no other is.
  *
@@ -27,7 +27,8 @@ public final class GroupFeed {
 
     /**
      * The size up to which the cursor may grow by the offsets in the window, each of which can add
-     * one byte to the ranges. The rest of the store's limit is for one more load and the name.
+     * one byte to the ranges. The rest of the store's limit is for one more load or lease, and the
+     * name.
      */
     private static final int CURSOR_BYTES = 12_000;
 
@@ -176,13 +177,23 @@ public final class GroupFeed {
         full = false;
         long from = nextToLoad();
         long to = from < cursor.untouched() ? Math.min(end, cursor.untouched()) : end;
-        return (int) Math.min(to - from, Math.min(LOAD, (wide ? WIDE_WINDOW : WINDOW) - window));
+        return (int) Math.min(to - from, Math.min(LOAD, room()));
+    }
+
+    /** Returns the number of messages that the window lacks to its limit. */
+    int room() {
+        return (wide ? WIDE_WINDOW : WINDOW) - window;
     }
 
     /** Takes the message at {@link #nextToLoad} into the window. */
     public void admit(long offset) {
-        position = offset + 1;
-        window++;
+        admit(offset, 1);
+    }
+
+    /** Takes the messages from {@link #nextToLoad} on into the window. They must all be open. */
+    void admit(long from, int count) {
+        position = from + count;
+        window += count;
     }
 
     /** Ends a load. After a failure no other one begins until {@link #resume}. */
@@ -230,6 +241,10 @@ public final class GroupFeed {
         return offset < seenBelow;
     }
 
+    long seenBelow() {
+        return seenBelow;
+    }
+
     /** Returns the number of messages in the window. */
     public int window() {
         return window;
@@ -254,10 +269,15 @@ public final class GroupFeed {
      * @param told the missed messages that its deliveries have reported
      */
     public void close(long offset, long told) {
-        cursor.close(offset, offset + 1);
         cursor.untold -= told;
         telling -= told;
-        window--;
+        closeRange(offset, offset + 1);
+    }
+
+    /** Settles the offsets in the window from one up to, and without, another for good. */
+    void closeRange(long from, long to) {
+        cursor.close(from, to);
+        window -= (int) (to - from);
         hasLongWait &= window > 0;
         changed = true;
     }

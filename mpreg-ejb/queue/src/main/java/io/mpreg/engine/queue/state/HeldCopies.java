@@ -137,7 +137,7 @@ public final class HeldCopies {
     private Map<Claim, DeliveryState> inFlight(Set<Claim> claims, Predicate<DeliveryState> own) {
         Map<Claim, DeliveryState> found = new LinkedHashMap<>();
         for (Claim claim : claims) {
-            DeliveryState delivery = deliveries.inFlight.find(claim.delivery);
+            DeliveryState delivery = deliveries.expanded().find(claim.delivery);
             if (delivery != null
                     && delivery.copy().id().equals(claim.messageId)
                     && own.test(delivery)) {
@@ -247,9 +247,9 @@ public final class HeldCopies {
     private void commit(Entry entry, Event event, long nanos) {
         DeliveryState delivery = entry.delivery;
         long now = step.now();
-        counters.acknowledged(now, nanos, delivery == null ? -1 : delivery.handedAt());
+        counters.acknowledged(now, nanos, delivery == null ? -1 : delivery.handedAt(), 1);
         if (delivery != null) {
-            delivery.consumer().countAcknowledgement(now);
+            delivery.consumer().countAcknowledgements(now, 1);
         }
         copies.fire(entry.copy, event);
     }

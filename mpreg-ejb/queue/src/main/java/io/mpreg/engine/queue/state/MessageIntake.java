@@ -22,7 +22,7 @@ public final class MessageIntake {
     private final FanOutRules fanOut;
     private final QueueStep step;
     private final QueueCounters counters;
-    private final QueueCapacity capacity;
+    final QueueCapacity capacity;
     private final Deliveries deliveries;
     private final HeldCopies holds;
 
@@ -133,14 +133,35 @@ public final class MessageIntake {
 
     /** Adds a message that a group has loaded from its stream. */
     void acceptStreamed(ConsumerGroup group, GroupFeed feed, LoadedMessage message) {
-        // The age comes from the wall clock, which may have been set back since the send, so it
-        // could be negative.
-        long since = step.now() - Math.max(0, step.millis() - message.head().sentAt());
-        Copy copy = new Copy.Streamed(message, since, group.bit, feed);
+        Copy copy =
+                streamed(group, feed, message.offset(), message.head(), message.content().size());
         copy.order = nextOrder++;
-        copy.flag(Copy.SEEN, feed.mayBeSeen(message.offset()));
         capacity.force(0);
         start(copy, message.content(), feed.cursor().failures(message.offset()));
+    }
+
+    /** Creates the copy of a stream's message, which has no order and is not counted yet. */
+    Copy streamed(ConsumerGroup group, GroupFeed feed, long offset, StoredHead head, int size) {
+        // The age comes from the wall clock, which may have been set back since the send, so it
+        // could be negative.
+        long since = step.now() - Math.max(0, step.millis() - head.sentAt());
+        Copy copy = new Copy.Streamed(offset, head, size, since, group.bit, feed);
+        copy.flag(Copy.SEEN, feed.mayBeSeen(offset));
+        return copy;
+    }
+
+    /** Returns the first of some consecutive places in the order of the copies. */
+    long reserveOrders(int count) {
+        nextOrder += count;
+        return nextOrder - count;
+    }
+
+    /** Adds a counted copy that a lease has left out. Its content is read at its delivery. */
+    void acceptLeftOut(Copy copy) {
+        start(copy, null, Failures.NONE);
+        if (step.hasExpired(copy)) {
+            deliveries.expire(copy, Event.DISCARD);
+        }
     }
 
     private void add(

@@ -45,7 +45,7 @@ public record QueueContents(List<Message> messages, List<StoredMark> marks) {
      * waiting ones.
      */
     public static QueueContents of(QueueState state, int queue, long millis) {
-        state.deliveries().inFlight.select(any -> true).forEach(state.deliveries()::giveBack);
+        state.deliveries().expanded().select(any -> true).forEach(state.deliveries()::giveBack);
         return new QueueContents(list(state, queue, any -> true), marks(state, queue, millis));
     }
 

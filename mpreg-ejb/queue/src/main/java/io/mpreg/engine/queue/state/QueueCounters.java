@@ -27,6 +27,12 @@ final class QueueCounters {
     /** The number of times that a stream's group began to wait for room in its window. */
     long fullWindows;
 
+    /** The deliveries in leases. */
+    long leased;
+
+    /** The part of those that have become ordinary deliveries. */
+    long expanded;
+
     // See QueueGauges.Counts.
     long examined;
     long rescans;
@@ -50,24 +56,28 @@ final class QueueCounters {
 
     void sent(long now) {
         sent++;
-        sending.count(now);
+        sending.count(now, 1);
     }
 
     void delivered(long now) {
-        delivered++;
-        delivering.count(now);
+        delivered(now, 1);
+    }
+
+    void delivered(long now, int count) {
+        delivered += count;
+        delivering.count(now, count);
     }
 
     /**
-     * Counts an acknowledgement. {@code handedAt} is negative if the listener never got the
-     * delivery.
+     * Counts acknowledgements. {@code handedAt} is negative if the listener never got the
+     * deliveries.
      */
-    void acknowledged(long now, long nanos, long handedAt) {
-        acknowledged++;
-        acknowledging.count(now);
+    void acknowledged(long now, long nanos, long handedAt, int count) {
+        acknowledged += count;
+        acknowledging.count(now, count);
         if (handedAt >= 0) {
-            work.recordExclusively(nanos - handedAt);
-            processing.recordValue(Math.max(0, nanos - handedAt) / NANOS_PER_MICRO);
+            work.recordExclusively(nanos - handedAt, count);
+            processing.recordValueWithCount(Math.max(0, nanos - handedAt) / NANOS_PER_MICRO, count);
         }
     }
 
@@ -137,11 +147,11 @@ final class QueueCounters {
             began = now;
         }
 
-        void count(long now) {
+        void count(long now, int events) {
             if (Math.floorDiv(now, MILLIS) != second) {
                 turn(Math.floorDiv(now, MILLIS));
             }
-            counts[slot]++;
+            counts[slot] += events;
         }
 
         /** Returns the rate; during the first ten seconds, the rate since the start. */

@@ -139,7 +139,7 @@ public final class QueueReadings {
                     }
                 };
         for (DeliveryState delivery :
-                state.deliveries().inFlight.select(one -> wanted.test(one.copy()))) {
+                state.deliveries().expanded().select(one -> wanted.test(one.copy()))) {
             sink.accept(
                     new BrowsePosition(false, 0, delivery.number),
                     () -> new Listed(delivery.copy(), view(state, delivery)));
@@ -243,7 +243,7 @@ public final class QueueReadings {
 
     /** Returns the facts that decide whether the queue delivers. It looks at no deep line. */
     public static FlowReading flow(QueueState state) {
-        List<DeliveryState> inFlight = state.deliveries().inFlight.select(any -> true);
+        List<DeliveryState> inFlight = state.deliveries().expanded().select(any -> true);
         List<HeldCopies.Entry> held = state.holds().all();
         Set<Copy> interrupted = state.repairs().interrupted().keySet();
         Iterator<CopySchedule.Due<Copy>> delays =
@@ -385,7 +385,12 @@ public final class QueueReadings {
     private static QueueGauges.Stream streamGauges(QueueState state, StreamInfo info) {
         Map<String, Long> missed = new TreeMap<>();
         forEachFeed(state, (group, feed) -> missed.put(group.name, group.missedHere));
-        return new QueueGauges.Stream(info, missed, state.counters.fullWindows);
+        return new QueueGauges.Stream(
+                info,
+                missed,
+                state.counters.fullWindows,
+                state.counters.leased,
+                state.counters.expanded);
     }
 
     /** Returns the retained messages and the groups of a stream; empty for an ordinary queue. */

@@ -347,7 +347,7 @@ public final class QueueState {
         step.tickBy(copies.unreadable.next());
         deliveries.timeOutDue();
         groups.abandoned(step.now(), groupTimeout).forEach(this::expireGroup);
-        step.tickBy(Math.min(copies.schedule.next(), deliveries.inFlight.next()));
+        step.tickBy(Math.min(copies.schedule.next(), deliveries.nextDeadline()));
         step.tickBy(groups.nextEnd(groupTimeout));
     }
 

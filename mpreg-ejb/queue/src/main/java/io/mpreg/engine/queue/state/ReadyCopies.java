@@ -107,6 +107,11 @@ final class ReadyCopies {
         line.removeEnded();
     }
 
+    /** Returns whether no copy has an ordering key, and no consumer can own it. */
+    boolean isFree(String key) {
+        return resting == null && !byKey.containsKey(key);
+    }
+
     /** Gives a copy its ordering key; returns false if it has to wait for its turn. */
     boolean claimKey(Copy copy) {
         if (copy.terms.orderingKey().isEmpty() || !ordersByKey) {

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The passage of a stream's messages through the windows of its groups. A loaded message is a
- * {@link Copy.Streamed}, which lives as any copy. Guarded by the queue's lock.
+ * {@link Copy.Streamed}, which lives as any copy, unless it is in a {@link Lease}. Guarded by the
+ * queue's lock.
  *
  * <p>The bounds of the retained messages are an input of a step, like the time. They are all that
  * the state machine asks of the store, which has them in memory.
@@ -34,6 +35,7 @@ public final class StreamFeeds {
     private final MessageIntake intake;
     private final QueueStep step;
     private final QueueCounters counters;
+    private final Leases leases;
     private long first;
     private int imports;
 
@@ -64,6 +66,12 @@ public final class StreamFeeds {
         this.intake = intake;
         this.step = step;
         this.counters = counters;
+        this.leases = new Leases(this, groups, deliveries, intake, step, counters);
+        copies.leases = leases;
+    }
+
+    public Leases leases() {
+        return leases;
     }
 
     // Following the first and next offset of the stream's log

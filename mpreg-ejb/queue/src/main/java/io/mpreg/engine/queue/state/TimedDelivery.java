@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
 public abstract class TimedDelivery<D extends TimedDelivery<D>> {
     long deadline;
     boolean extended;
+
+    /** True if it is in the sorted set, and not in the list. */
+    boolean sorted;
+
     @Nullable D before;
     @Nullable D after;
 

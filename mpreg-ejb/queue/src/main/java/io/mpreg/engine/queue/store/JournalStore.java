@@ -230,7 +230,8 @@ public final class JournalStore implements QueueStore {
                     journal.append(MESSAGE, header, body, SyncLevel.OS, AppendListener.IGNORED);
             progress.reached(position, Durability.MEMORY);
         } else {
-            journal.append(MESSAGE, header, body, safe(level), new AppendCallback(level, progress));
+            journal.appendInBurst(
+                    MESSAGE, header, body, safe(level), new AppendCallback(level, progress));
         }
     }
 

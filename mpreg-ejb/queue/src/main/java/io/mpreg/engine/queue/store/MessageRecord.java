@@ -237,7 +237,8 @@ final class MessageRecord {
                 sequence,
                 group,
                 (flags & BATCHED) == 0 ? 0 : last,
-                (flags & MARKED) != 0);
+                (flags & MARKED) != 0,
+                (flags & ROLES_VERIFIED) != 0);
     }
 
     private static DeliveryTerms special(FieldReader in) {
@@ -260,5 +261,11 @@ final class MessageRecord {
      * @param batch the number of its batch; 0 if none
      */
     record ParsedHead(
-            StoredHead head, int size, long replaced, int group, long batch, boolean marked) {}
+            StoredHead head,
+            int size,
+            long replaced,
+            int group,
+            long batch,
+            boolean marked,
+            boolean rolesVerified) {}
 }

@@ -75,7 +75,7 @@ final class PendingAppends {
         try {
             number(one);
             try {
-                journal.append(
+                journal.appendInBurst(
                         JournalStore.APPENDED,
                         one.record,
                         one.body,

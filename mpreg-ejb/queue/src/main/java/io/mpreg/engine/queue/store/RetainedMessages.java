@@ -2,10 +2,8 @@ package io.mpreg.engine.queue.store;
 
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.journal.stream.StreamLog;
-import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.time.Deadlines;
-import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -59,28 +57,13 @@ public abstract class RetainedMessages implements StreamStore {
     }
 
     @Override
-    public long read(long from, int maxRecords, int maxBytes, Sink sink) {
-        return records(
-                from,
-                maxRecords,
-                maxBytes,
-                (offset, time, header, body) ->
-                        sink.message(offset, head(header), MessageRecord.content(header, body)));
+    public long scan(long from, int maxRecords, int maxBytes, RecordSink sink) {
+        return records(from, maxRecords, maxBytes, new RecordDecoder(queue, clockOffset, sink));
     }
 
     /** Reads the records of messages, as {@link StreamLog#read} does. */
     protected long records(long from, int maxRecords, int maxBytes, StreamLog.Sink sink) {
         return log.read(from, maxRecords, maxBytes, sink);
-    }
-
-    private StoredHead head(ByteBuffer header) {
-        int start = header.position();
-        StoredHead head = MessageRecord.head(header).head();
-        header.position(start);
-        if (head.queue() != queue) {
-            head = new StoredHead(queue, head.id(), head.sentAt(), head.terms(), head.groups());
-        }
-        return clockOffset == 0 ? head : ClockCorrection.earlier(head, clockOffset);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.state.StreamGroups;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class CursorRounds {
 
+    private static final Duration GATHERING = Duration.ofMillis(10);
+
     private final StreamHost queue;
     private final StreamContext context;
 
@@ -28,6 +31,7 @@ final class CursorRounds {
     private boolean writing;
     private int rounds;
     private boolean closing;
+    private boolean gathering;
 
     /** True while the cursors of a round wait for their parts. */
     private boolean staging;
@@ -49,16 +53,41 @@ final class CursorRounds {
         writeDue();
     }
 
+    /** Works like {@link #write}, but begins no round before a short time has passed. */
+    void writeSoon(Progress progress) {
+        boolean first;
+        boolean waits;
+        synchronized (this) {
+            waiting.add(progress);
+            waits = !closing;
+            first = !gathering;
+            gathering |= waits;
+        }
+        if (!waits) {
+            write(Progress.IGNORED);
+        } else if (first) {
+            context.workers().after(GATHERING, this::gathered);
+        }
+    }
+
+    private void gathered() {
+        synchronized (this) {
+            gathering = false;
+            due |= !waiting.isEmpty();
+        }
+        writeDue();
+    }
+
     /** Stops waiting for earlier rounds, because the store may close before they end. */
     void hurry() {
         synchronized (this) {
             closing = true;
         }
-        writeDue();
+        gathered();
     }
 
     synchronized boolean isAtWork() {
-        return due || rounds > 0;
+        return due || !waiting.isEmpty() || rounds > 0;
     }
 
     private synchronized void stage(boolean waits) {

@@ -45,6 +45,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LiveStream {
 
+    /** The number of messages after which a page ends. */
+    public static final int PAGE_MESSAGES = StreamReader.MAX_SCANNED;
+
     private static final Logger LOG = System.getLogger(LiveStream.class.getName());
     private static final long TIMEOUT_MS = 60_000;
 
@@ -94,6 +97,20 @@ public final class LiveStream {
             StreamPosition from, int limit, Optional<TopicPattern> pattern, int maxBytes) {
         queue.checkOpen();
         return reader.page(from, limit, pattern, maxBytes);
+    }
+
+    /**
+     * Works like {@link #read(StreamPosition, int, Optional, int)}, but the sink gets the messages,
+     * and the result has none. A failure behind the first message only ends the page.
+     */
+    public StreamPage scan(
+            StreamPosition from,
+            int limit,
+            Optional<TopicPattern> pattern,
+            int maxBytes,
+            StreamStore.RecordSink sink) {
+        queue.checkOpen();
+        return reader.scan(from, limit, pattern, maxBytes, sink);
     }
 
     /** Returns a message, unless the retention or damage has taken it. */
@@ -358,6 +375,19 @@ public final class LiveStream {
             letters.write(dying, new Continuation(one::complete, one::completeExceptionally));
         }
         return Continuation.then(to -> afterLetters(Futures.allOf(stored), to), last);
+    }
+
+    /**
+     * Stores the cursors after a step that has changed them without asking for that.
+     *
+     * @param soon true if the caller is in no hurry, and can share a force with later changes
+     */
+    public void storeCursors(Progress caller, boolean soon) {
+        if (soon) {
+            cursors.writeSoon(caller);
+        } else {
+            cursors.write(caller);
+        }
     }
 
     private void afterLetters(CompletableFuture<Void> stored, Progress caller) {

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.stream;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.stream.StreamMessage;
@@ -7,10 +8,12 @@ import io.mpreg.api.stream.StreamPage;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.stream.StreamStart;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.state.LoadedMessage;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -113,79 +116,123 @@ final class StreamReader {
 
     /** Reads a page; see {@link LiveStream#read}. */
     StreamPage page(StreamPosition from, int limit, Optional<TopicPattern> pattern, int maxBytes) {
+        List<StreamMessage> messages = new ArrayList<>();
+        StreamStore.RecordSink sink =
+                (offset, head, envelope, payload) ->
+                        messages.add(
+                                new StreamMessage(
+                                        offset,
+                                        head.id(),
+                                        envelope.topic(),
+                                        envelope.withPayload(payload).payload(),
+                                        envelope.headers(),
+                                        head.terms().priority(),
+                                        Instant.ofEpochMilli(head.sentAt())));
+        Page page = begin(from, limit, pattern, maxBytes, sink);
+        page.fill();
+        return new StreamPage(messages, page.next, page.adjusted);
+    }
+
+    /** Reads a page into a sink; see {@link LiveStream#scan}. */
+    StreamPage scan(
+            StreamPosition from,
+            int limit,
+            Optional<TopicPattern> pattern,
+            int maxBytes,
+            StreamStore.RecordSink sink) {
+        Page page = begin(from, limit, pattern, maxBytes, sink);
+        try {
+            page.fill();
+        } catch (MpregException e) {
+            // The sink cannot give messages back. The read of the next page meets the failure.
+            if (page.taken == 0) {
+                throw e;
+            }
+        }
+        return new StreamPage(List.of(), page.next, page.adjusted);
+    }
+
+    private Page begin(
+            StreamPosition from,
+            int limit,
+            Optional<TopicPattern> pattern,
+            int maxBytes,
+            StreamStore.RecordSink sink) {
         if (limit < 1) {
             throw MpregRequestException.field("limit", "it must be at least 1, was " + limit);
         }
-        StreamStart start = resolve(from);
-        Page page = new Page(limit, pattern, maxBytes, start.offset());
-        long end = log.next();
-        List<LoadedMessage> messages = new ArrayList<>();
-        boolean open = true;
-        boolean adjusted = start.adjusted();
-        while (open && page.next < end) {
-            messages.clear();
-            int wanted = pattern.isPresent() ? READ_MESSAGES : limit - page.messages.size();
-            long next = read(page.next, Math.min(READ_MESSAGES, wanted), messages);
-            if (log.first() > page.next
-                    && (messages.isEmpty() || messages.get(0).offset() > page.next)) {
-                // The retention has removed the next messages during this read. A page can report a
-                // gap only at its start, so end it here unless it is still empty.
-                if (!page.messages.isEmpty()) {
-                    break;
-                }
-                adjusted = true;
-            }
-            open = messages.stream().allMatch(page::offer);
-            if (open) {
-                page.next = next;
-            }
-        }
-        return new StreamPage(page.messages, page.next, adjusted);
+        return new Page(resolve(from), limit, pattern, maxBytes, sink);
     }
 
     /** A page that is being filled. */
-    private static final class Page {
-        final List<StreamMessage> messages = new ArrayList<>();
+    private final class Page implements StreamStore.RecordSink {
         long next;
+        boolean adjusted;
+        int taken;
 
         private final int limit;
         private final Optional<TopicPattern> pattern;
+        private final StreamStore.RecordSink sink;
+        private boolean open = true;
         private long room;
         private int scanned;
         private long scannedBytes;
 
-        Page(int limit, Optional<TopicPattern> pattern, int maxBytes, long from) {
+        Page(
+                StreamStart start,
+                int limit,
+                Optional<TopicPattern> pattern,
+                int maxBytes,
+                StreamStore.RecordSink sink) {
+            this.next = start.offset();
+            this.adjusted = start.adjusted();
             this.limit = limit;
             this.pattern = pattern;
             this.room = maxBytes;
-            this.next = from;
+            this.sink = sink;
         }
 
-        /** Takes or passes a message, if it fits; returns false at the end of the page. */
-        boolean offer(LoadedMessage message) {
-            MessageContent content = message.content();
-            int size = content.size();
-            if (matches(content)) {
-                if (size > room && !messages.isEmpty()) {
-                    return false;
-                }
-                room -= size;
-                messages.add(
-                        new StreamMessage(
-                                message.offset(),
-                                message.head().id(),
-                                content.topic(),
-                                content.payload(),
-                                content.headers(),
-                                message.head().terms().priority(),
-                                Instant.ofEpochMilli(message.head().sentAt())));
+        void fill() {
+            long end = log.next();
+            while (open && next < end) {
+                int wanted = pattern.isPresent() ? READ_MESSAGES : limit - taken;
+                skipTo(log.scan(next, Math.min(READ_MESSAGES, wanted), READ_BYTES, this));
             }
-            next = message.offset() + 1;
-            scanned++;
-            scannedBytes += size;
-            return messages.size() < limit
-                    && scanned < MAX_SCANNED
-                    && scannedBytes < MAX_SCANNED_BYTES;
+        }
+
+        /*
+         * Passes offsets without a message. If the retention has removed them during this read, the
+         * page must say so. It can do that only for its start, and otherwise ends here.
+         */
+        private void skipTo(long offset) {
+            if (open && offset > next && log.first() > next) {
+                open = taken == 0;
+                adjusted |= open;
+            }
+            if (open) {
+                next = offset;
+            }
+        }
+
+        /** Takes or passes a message, if it fits. */
+        @Override
+        public void record(
+                long offset, StoredHead head, MessageContent envelope, ByteBuffer payload) {
+            skipTo(offset);
+            int size = envelope.size() + payload.remaining();
+            if (open && matches(envelope)) {
+                open = size <= room || taken == 0;
+                if (open) {
+                    room -= size;
+                    taken++;
+                    sink.record(offset, head, envelope, payload);
+                }
+            }
+            if (open) {
+                next = offset + 1;
+                scannedBytes += size;
+                open = taken < limit && ++scanned < MAX_SCANNED && scannedBytes < MAX_SCANNED_BYTES;
+            }
         }
 
         private boolean matches(MessageContent content) {

@@ -10,9 +10,12 @@ import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.client.Standstill;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -77,6 +80,7 @@ public final class QueueValidator {
         assertThat(state.deliveries().inFlight.size())
                 .as("in flight of %s", name)
                 .isEqualTo(inFlight[0]);
+        List<Lease> leases = leases(state);
         assertThat(state.holds().all()).hasSize(state.holds().size());
         for (HeldCopies.Entry entry : state.holds().all()) {
             assertThat(entry.copy().state).isEqualTo(Copy.State.HELD);
@@ -102,6 +106,9 @@ public final class QueueValidator {
                 state.deliveries()
                         .inFlight
                         .forEach(d -> unsettled[0] += d.consumer() == consumer ? 1 : 0);
+                for (Lease lease : leases) {
+                    unsettled[0] += lease.consumer == consumer ? lease.open.cardinality() : 0;
+                }
                 assertThat(consumer.unsettled).isEqualTo(unsettled[0]);
                 if (consumer.activity == ConsumerState.Activity.IDLE && !state.groups.isPaused()) {
                     assertThat(consumer.hasOwnWork() && consumer.unreadable.isEmpty())
@@ -154,6 +161,42 @@ public final class QueueValidator {
                         .as("deliverable in %s while all are idle", name)
                         .isZero();
                 assertThat(group.hasWork()).as("work in %s while all are idle", name).isFalse();
+            }
+        }
+    }
+
+    /** Checks the leases, counts their messages and returns them. */
+    private List<Lease> leases(QueueState state) {
+        if (state.copies.leases == null) {
+            return List.of();
+        }
+        List<Lease> all = List.copyOf(state.copies.leases.all);
+        assertThat(all)
+                .noneMatch(lease -> lease.open.isEmpty() || lease.consumer.gone)
+                .isSortedAccordingTo(Comparator.comparingLong(lease -> lease.deadline));
+        assertThat(state.copies.leases.openMessages())
+                .isEqualTo(all.stream().mapToInt(lease -> lease.open.cardinality()).sum());
+        for (ConsumerGroup group : state.groups.all()) {
+            Map<String, Long> keys = new HashMap<>();
+            all.stream()
+                    .filter(lease -> lease.consumer.group.bit == group.bit)
+                    .forEach(lease -> openMessages(lease, keys));
+            assertThat(group.leasedKeys).isEqualTo(keys);
+            assertThat(group.ready.all())
+                    .as("no copy waits for the key of a lease")
+                    .noneMatch(
+                            copy -> copy.terms.orderingKey().filter(keys::containsKey).isPresent());
+        }
+        return all;
+    }
+
+    private void openMessages(Lease lease, Map<String, Long> keys) {
+        assertThat(lease.feed).isSameAs(lease.consumer.group.feed);
+        for (int place : lease.open.stream().toArray()) {
+            streamed[lease.consumer.group.bit]++;
+            Optional<String> key = lease.block().head(place).terms().orderingKey();
+            if (key.isPresent()) {
+                assertThat(keys.put(key.get(), lease.offset + place)).isNull();
             }
         }
     }
@@ -220,6 +263,10 @@ public final class QueueValidator {
         assertThat(listed.equals(waiting))
                 .as("the listed messages %s are %s", listed, waiting)
                 .isTrue();
+        if (state.copies.leases != null && state.copies.leases.openMessages() > 0) {
+            // A diagnosis would expand them, and so hide them from the rest of a test.
+            return;
+        }
         Standstill why =
                 new Diagnosis(
                                 QueueReadings.flow(state),

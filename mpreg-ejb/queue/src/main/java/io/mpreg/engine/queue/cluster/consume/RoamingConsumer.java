@@ -14,6 +14,8 @@ import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.spi.ConsumerSharing;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.DeliverySink;
+import io.mpreg.engine.queue.spi.client.LeaseSink;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.PullGrant;
@@ -351,19 +353,41 @@ public final class RoamingConsumer implements NodeConsumer {
                                     id(),
                                     request.client().at(approach(self)),
                                     request.type(),
-                                    this::deliver)));
+                                    new OneAtATime())));
         } finally {
             queue.unpin();
         }
         started.complete(true);
     }
 
-    private void deliver(NodeDelivery delivery) throws Exception {
-        listening.lock();
-        try {
-            request.listener().onDelivery(delivery);
-        } finally {
-            listening.unlock();
+    /** The listener at a queue of this node. */
+    private final class OneAtATime implements DeliverySink<NodeDelivery> {
+        @Override
+        public void onDelivery(NodeDelivery delivery) throws Exception {
+            listening.lock();
+            try {
+                request.listener().onDelivery(delivery);
+            } finally {
+                listening.unlock();
+            }
+        }
+
+        @Override
+        public Optional<LeaseSink> leases() {
+            return request.listener().leases().map(this::locking);
+        }
+
+        private LeaseSink locking(LeaseSink sink) {
+            return new LeaseSink(
+                    sink.maxFrame(),
+                    (lease, frame) -> {
+                        listening.lock();
+                        try {
+                            sink.receiver().accept(lease, frame);
+                        } finally {
+                            listening.unlock();
+                        }
+                    });
         }
     }
 

@@ -29,6 +29,16 @@ public final class DeliveryIds {
         return Long.toString(scope, RADIX) + separator + Long.toString(number, RADIX);
     }
 
+    /** Returns the part before the number in the ids of a queue on the consumer's node. */
+    public static String localPrefix(int queue) {
+        return Integer.toString(queue, RADIX) + LOCAL;
+    }
+
+    /** Returns the part before the number in the id of such a delivery; empty for any other id. */
+    public static String localPrefix(String id) {
+        return id.substring(0, id.lastIndexOf(LOCAL) + 1);
+    }
+
     /** Returns whether an id is that of a FIRE_AND_FORGET delivery. */
     public static boolean isUntracked(String id) {
         return id.indexOf(UNTRACKED) >= 0 && OF_UNTRACKED.matcher(id).matches();

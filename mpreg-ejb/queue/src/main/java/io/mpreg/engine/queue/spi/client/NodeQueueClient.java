@@ -10,6 +10,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.wire.queue.StreamForms;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,9 @@ public interface NodeQueueClient extends QueueClient {
     /** Starts a consumer of raw payloads, with the checks of {@code consume}. */
     NodeConsumer attach(
             ConsumerSpec spec, boolean longRetries, DeliverySink<NodeDelivery> listener);
+
+    /** Reads a page of a stream, and returns the frame of its last block. */
+    byte[] readInBlocks(StreamForms.Read read, PageSink sink);
 
     /** Starts a pull consumer of raw payloads, with the checks of {@code openPull}. */
     NodeTakes attachPull(
