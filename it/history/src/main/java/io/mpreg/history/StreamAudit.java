@@ -33,6 +33,7 @@ public final class StreamAudit {
     private int first;
 
     private long seeks;
+    private long leased;
     private long announcedBeforeSeeks;
     private boolean diskLost;
 
@@ -99,6 +100,16 @@ public final class StreamAudit {
             pass.delivered(entry.offset, epoch, missed);
             see(new Sighting(entry, group));
         }
+    }
+
+    /** Counts a delivery that was part of a block. */
+    public synchronized void cameInBlock() {
+        leased++;
+    }
+
+    /** Returns the number of deliveries in blocks. */
+    public synchronized long leased() {
+        return leased;
     }
 
     private GroupPass pass(String group) {

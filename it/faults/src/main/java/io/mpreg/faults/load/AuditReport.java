@@ -24,6 +24,10 @@ public final class AuditReport {
         lines.result(
                 "seeks", Series.of(streams.stream().mapToLong(StreamAudit::seeks).sum()), settings);
         lines.result(
+                "leased",
+                Series.of(streams.stream().mapToLong(StreamAudit::leased).sum()),
+                settings);
+        lines.result(
                 "announced",
                 Series.of(streams.stream().mapToLong(StreamAudit::announced).sum()),
                 settings);

@@ -4,6 +4,7 @@ import io.mpreg.bench.server.NodeProbe;
 import io.mpreg.faults.rig.RigNode;
 import io.mpreg.history.DeliveryAudit;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.BlockCodec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +30,17 @@ public final class AuditedClient implements AutoCloseable {
             CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS);
     private static final AtomicInteger CLIENTS = new AtomicInteger();
 
-    private final String name = "client" + CLIENTS.incrementAndGet();
+    private final int serial = CLIENTS.incrementAndGet();
+    private final String name = "client" + serial;
     private final RigNode node;
     private final DeliveryAudit audit;
     private final NodeProbe sending;
 
     /** A connection of its own, because an attachment that waits holds back the later requests. */
     private final NodeProbe receiving;
+
+    /** The connection for the groups of streams. That of two in three clients takes blocks. */
+    private final NodeProbe streaming;
 
     /**
      * The receivers by the ids of their consumers and subscriptions, or the names of their
@@ -64,7 +69,15 @@ public final class AuditedClient implements AutoCloseable {
             sending.close();
             throw e;
         }
+        try {
+            streaming = serial % 3 == 0 ? receiving : NodeProbe.takingBlocks(node.spec());
+        } catch (CompletionException e) {
+            sending.close();
+            receiving.close();
+            throw e;
+        }
         receiving.onPush(this::take);
+        streaming.onPush(this::take);
     }
 
     RigNode node() {
@@ -72,7 +85,7 @@ public final class AuditedClient implements AutoCloseable {
     }
 
     boolean isOpen() {
-        return sending.isOpen() && receiving.isOpen();
+        return sending.isOpen() && receiving.isOpen() && streaming.isOpen();
     }
 
     /** Returns whether so few sends to a queue or topic are unanswered that another may follow. */
@@ -238,13 +251,13 @@ public final class AuditedClient implements AutoCloseable {
      * if the node refuses.
      */
     public void attach(Receiver receiver) {
-        receiving.ask(attachOperation(receiver), prepare(receiver));
+        connectionOf(receiver).ask(attachOperation(receiver), prepare(receiver));
     }
 
     /** Attaches a receiver as soon as the node agrees, while this client lasts. */
     public void attachWhenPossible(Receiver receiver) {
         var unused =
-                receiving
+                connectionOf(receiver)
                         .request(attachOperation(receiver), prepare(receiver))
                         .whenComplete(
                                 (reply, failure) -> {
@@ -269,7 +282,7 @@ public final class AuditedClient implements AutoCloseable {
         if (receiver.kind() == Receiver.Kind.DURABLE) {
             receiving.ask("unsubscribe", Map.of("subscription", id(receiver)));
         } else {
-            receiving.ask("queue.cancel", Map.of("consumer", id(receiver)));
+            connectionOf(receiver).ask("queue.cancel", Map.of("consumer", id(receiver)));
         }
     }
 
@@ -277,6 +290,10 @@ public final class AuditedClient implements AutoCloseable {
     public void declare(Receiver receiver) {
         attach(receiver);
         detach(receiver);
+    }
+
+    private NodeProbe connectionOf(Receiver receiver) {
+        return streamGroups.containsKey(receiver) ? streaming : receiving;
     }
 
     private static String attachOperation(Receiver receiver) {
@@ -328,6 +345,7 @@ public final class AuditedClient implements AutoCloseable {
         }
         switch (push.text("op")) {
             case "delivery" -> acknowledge(receiver, delivered(receiver, push), push);
+            case "block" -> takeBlock(receiver, push);
             case "rpc.invoke" -> FunctionFlow.succeed(receiving, receiver, push, audit);
             case "message" -> {
                 int number = delivered(receiver, push);
@@ -347,10 +365,31 @@ public final class AuditedClient implements AutoCloseable {
         return number;
     }
 
+    /** Acknowledges a block as one range, whose places without a delivery must settle nothing. */
+    private void takeBlock(Receiver receiver, Fields block) {
+        List<Fields> deliveries = block.objects("deliveries");
+        deliveries.forEach(delivery -> delivered(receiver, delivery));
+        long first = deliveries.getFirst().whole("number");
+        int count = (int) (deliveries.getLast().whole("number") - first + 1);
+        var unused =
+                streaming
+                        .acknowledge(new BlockCodec.Range(block.text("idPrefix"), first, count))
+                        .thenAccept(
+                                reply -> {
+                                    List<String> failed = reply.texts("failed");
+                                    for (Fields one : deliveries) {
+                                        if (!failed.contains("" + (one.whole("number") - first))) {
+                                            audit.acknowledged(
+                                                    receiver.label(one), one.integer("payload"));
+                                        }
+                                    }
+                                });
+    }
+
     private void acknowledge(Receiver receiver, int number, Fields delivery) {
         String label = receiver.label(delivery);
         var unused =
-                receiving
+                connectionOf(receiver)
                         .request("queue.ack", Map.of("delivery", delivery.text("delivery")))
                         .thenAccept(
                                 reply -> {
@@ -364,5 +403,6 @@ public final class AuditedClient implements AutoCloseable {
     public void close() {
         sending.close();
         receiving.close();
+        streaming.close();
     }
 }

@@ -100,6 +100,9 @@ final class AuditedStream {
                             entry(delivery),
                             delivery.whole("epoch"),
                             delivery.whole("missed"));
+                    if (delivery.has("number")) {
+                        offsets.cameInBlock();
+                    }
                     newestNumbers.merge(group, delivery.integer("payload"), Math::max);
                 });
     }

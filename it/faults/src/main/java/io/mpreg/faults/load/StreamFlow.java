@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  * its only consumer until the cluster is whole again.
  */
 final class StreamFlow implements RecordedFlow {
-    private static final int KEYS = 8;
+    private static final int HOT_KEYS = 8;
+
+    /** So many that a backlog of such messages goes in blocks. */
+    private static final int KEYS = 1_000;
 
     private final Rig rig;
     private final DeliveryAudit audit;
@@ -72,7 +75,10 @@ final class StreamFlow implements RecordedFlow {
     public void send(List<AuditedClient> open) {
         if (!replacing) {
             for (AuditedClient client : open) {
-                current().send(client, "k" + random.nextInt(KEYS));
+                current()
+                        .send(
+                                client,
+                                "k" + random.nextInt(random.nextInt(8) == 0 ? HOT_KEYS : KEYS));
                 current().readOn(client);
             }
         }

@@ -2,11 +2,15 @@ package io.mpreg.bench.server;
 
 import io.mpreg.bench.Await;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.bin.BlockCodec;
 import io.mpreg.wire.json.Json;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
@@ -23,12 +27,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to one node in the JSON protocol. Unlike the Java client it never repeats a
- * request, reconnects or moves to another node. Thread-safe.
+ * One connection to one node, with the objects of the JSON protocol. Unlike the Java client it
+ * never repeats a request, reconnects or moves to another node. Thread-safe.
  */
 public final class NodeProbe implements AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -37,6 +42,7 @@ public final class NodeProbe implements AutoCloseable {
     private static final int CLOSE_SECONDS = 2;
 
     private final String node;
+    private final boolean binary;
     private final Map<String, CompletableFuture<Fields>> open = new ConcurrentHashMap<>();
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private final WebSocket socket;
@@ -49,10 +55,22 @@ public final class NodeProbe implements AutoCloseable {
 
     /** Connects; throws a {@link CompletionException} if the node does not accept. */
     public NodeProbe(NodeSpec spec) {
+        this(spec, false);
+    }
+
+    /** Connects in the binary protocol, for consumers of streams; see {@link BinaryMessages}. */
+    public static NodeProbe takingBlocks(NodeSpec spec) {
+        NodeProbe probe = new NodeProbe(spec, true);
+        var unused = probe.request("hello", Map.of("features", BinaryMessages.FEATURES));
+        return probe;
+    }
+
+    private NodeProbe(NodeSpec spec, boolean binary) {
+        this.binary = binary;
         node = spec.node();
         WebSocket.Builder builder =
                 HTTP.newWebSocketBuilder()
-                        .subprotocols("mpreg.v1.json")
+                        .subprotocols(binary ? "mpreg.v1.bin" : "mpreg.v1.json")
                         .connectTimeout(CONNECT_LIMIT);
         if (spec.isSecured()) {
             builder.header("Authorization", TestUsers.authorization());
@@ -72,8 +90,34 @@ public final class NodeProbe implements AutoCloseable {
 
     /** Sends a request. The result fails with {@link RequestRefused} for an error reply. */
     public CompletableFuture<Fields> request(String operation, Map<String, ?> fields) {
+        return request(
+                operation,
+                number -> {
+                    Map<String, Object> request = new HashMap<>(fields);
+                    request.putAll(Map.of("op", operation, "id", id(number)));
+                    byte[] object = Json.write(request);
+                    return binary ? new BinaryWriter().json(object).toBytes() : object;
+                });
+    }
+
+    /** Acknowledges deliveries of blocks. */
+    public CompletableFuture<Fields> acknowledge(BlockCodec.Range range) {
+        return request(
+                "queue.ack",
+                number -> {
+                    BinaryWriter out = new BinaryWriter();
+                    BlockCodec.ackRange(out, number, range);
+                    return out.toBytes();
+                });
+    }
+
+    private static String id(int number) {
+        return Integer.toString(number, Character.MAX_RADIX);
+    }
+
+    private CompletableFuture<Fields> request(String operation, IntFunction<byte[]> frameOfNumber) {
         CompletableFuture<Fields> pending = new CompletableFuture<>();
-        String id = write(operation, fields, pending);
+        String id = write(frameOfNumber, pending);
         if (!isOpen()) {
             end();
         }
@@ -89,13 +133,17 @@ public final class NodeProbe implements AutoCloseable {
     }
 
     private synchronized String write(
-            String operation, Map<String, ?> fields, CompletableFuture<Fields> pending) {
-        String id = Integer.toString(++requests);
-        Map<String, Object> request = new HashMap<>(fields);
-        request.putAll(Map.of("op", operation, "id", id));
-        String text = new String(Json.write(request), StandardCharsets.UTF_8);
+            IntFunction<byte[]> frameOfNumber, CompletableFuture<Fields> pending) {
+        String id = id(++requests);
+        byte[] frame = frameOfNumber.apply(requests);
         open.put(id, pending);
-        written = written.thenCompose(idle -> idle.sendText(text, true));
+        written =
+                written.thenCompose(
+                        idle ->
+                                binary
+                                        ? idle.sendBinary(ByteBuffer.wrap(frame), true)
+                                        : idle.sendText(
+                                                new String(frame, StandardCharsets.UTF_8), true));
         // The callers of failed requests must not run under this lock.
         var unused =
                 written.exceptionallyAsync(
@@ -228,6 +276,7 @@ public final class NodeProbe implements AutoCloseable {
     /** The reader of replies and pushes. */
     private final class Frames implements WebSocket.Listener {
         private final StringBuilder text = new StringBuilder();
+        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
         @Override
         public @Nullable CompletionStage<?> onText(
@@ -242,6 +291,20 @@ public final class NodeProbe implements AutoCloseable {
                         take(new Fields(fields));
                     }
                 }
+            }
+            from.request(1);
+            return null;
+        }
+
+        @Override
+        public @Nullable CompletionStage<?> onBinary(
+                WebSocket from, ByteBuffer part, boolean last) {
+            byte[] more = new byte[part.remaining()];
+            part.get(more);
+            bytes.writeBytes(more);
+            if (last) {
+                BinaryMessages.of(bytes.toByteArray()).forEach(this::take);
+                bytes.reset();
             }
             from.request(1);
             return null;
