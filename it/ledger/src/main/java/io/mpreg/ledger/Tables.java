@@ -28,7 +28,10 @@ public final class Tables implements AutoCloseable {
     private final Source source;
     private final SqlFlavour flavour;
 
-    /** Whether each tenant has a schema, or only a table, as in somebody else's database. */
+    /**
+     * Whether each tenant has a schema, or only a table. The application can switch schemas only on
+     * PostgreSQL, and somebody else's database gets none.
+     */
     private final boolean schemas;
 
     /** The tables and views that this object has created, such as {@code TABLE calls}. */
@@ -58,11 +61,11 @@ public final class Tables implements AutoCloseable {
         this(source, false);
     }
 
-    private Tables(Source source, boolean schemas) throws SQLException {
-        this.schemas = schemas;
+    private Tables(Source source, boolean isOwn) throws SQLException {
         this.source = source;
         connection = source.connect();
         flavour = SqlFlavour.of(connection);
+        schemas = isOwn && connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
         try {
             refuseForeignTables();
             create(schema());

@@ -76,13 +76,12 @@ class JudgeTest {
             quoteCharacter = '"',
             textBlock =
                     """
-    wrong tenant     | UPDATE ledger_acme.marks SET tenant = 'GLOBEX'
-    another's result | UPDATE ledger_acme.marks SET cached = 'GLOBEX'
-    no tenant        | DELETE FROM ledger_acme.marks
+    wrong tenant     | UPDATE ledger_acme SET tenant = 'GLOBEX'
+    another's result | UPDATE ledger_acme SET cached = 'GLOBEX'
+    no tenant        | DELETE FROM ledger_acme
     """)
     void aPlantedFaultOfTenantsIsNamed(String rule, String sql) throws SQLException {
-        tables.execute(
-                "INSERT INTO ledger_acme.marks SELECT kind, id, 'ACME', 'ACME' FROM bookings");
+        tables.execute("INSERT INTO ledger_acme SELECT kind, id, 'ACME', 'ACME' FROM bookings");
         assertThat(new TenantJudge(tables).verdict()).isEmpty();
 
         tables.execute(sql + " WHERE kind = 'BATCH' AND id = 2");
