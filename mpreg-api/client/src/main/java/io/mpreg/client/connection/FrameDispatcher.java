@@ -243,8 +243,9 @@ final class FrameDispatcher {
         } catch (BinaryException | MpregException e) {
             reply = Optional.of(ClientFailures.unreadable(e));
         }
-        if (reply.isPresent() && take(id) instanceof PendingRequests.Entry entry) {
-            collect(entry.arrived(reply.get()));
+        PendingRequests.Entry entry = reply.isPresent() ? take(id) : null;
+        if (entry != null) {
+            collect(entry.arrived(reply.orElseThrow()));
         }
     }
 

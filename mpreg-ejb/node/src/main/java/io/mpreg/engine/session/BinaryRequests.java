@@ -76,7 +76,7 @@ final class BinaryRequests {
                     burst.end();
                 }
                 if (type != MessageType.SEND) {
-                    sends.close();
+                    sends.endRun();
                 }
                 decodeOne(type, in, inBurst ? burst : null, sends);
             }

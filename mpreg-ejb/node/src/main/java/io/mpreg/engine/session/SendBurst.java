@@ -17,15 +17,19 @@ final class SendBurst implements AutoCloseable {
     /** Prepares a send. */
     void continueWith(String next) {
         if (writes == null || !next.equals(queue)) {
-            close();
+            endRun();
             queue = next;
             writes = WriteBurst.begin();
         }
     }
 
-    /** Ends the present run, if there is one. */
     @Override
     public void close() {
+        endRun();
+    }
+
+    /** Ends the present run, if there is one. */
+    void endRun() {
         WriteBurst ending = writes;
         writes = null;
         if (ending != null) {
