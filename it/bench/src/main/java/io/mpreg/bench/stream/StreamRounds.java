@@ -73,7 +73,7 @@ final class StreamRounds {
             }
         }
 
-        void print(Comparison comparison) {
+        void print(StreamComparison comparison) {
             String metric = comparison.prefix() + name;
             Optional<StreamSubject> own = named(comparison.mpreg());
             if (own.isEmpty()) {
@@ -105,8 +105,8 @@ final class StreamRounds {
     }
 
     /** Returns the subjects of those comparisons whose stream of MPREG takes part. */
-    private List<StreamSubject> subjectsOf(List<Comparison> comparisons) {
-        List<Comparison> made =
+    private List<StreamSubject> subjectsOf(List<StreamComparison> comparisons) {
+        List<StreamComparison> made =
                 comparisons.stream().filter(one -> named(one.mpreg()).isPresent()).toList();
         return subjects.stream()
                 .filter(subject -> made.stream().anyMatch(one -> one.has(subject.name())))
@@ -144,9 +144,9 @@ final class StreamRounds {
             awaitDisk();
             queued.add(queue.run(seconds));
             appended.round(
-                    subjectsOf(Comparison.APPEND), subject -> subject.traffic().run(seconds));
+                    subjectsOf(StreamComparison.APPEND), subject -> subject.traffic().run(seconds));
         }
-        Comparison.APPEND.forEach(appended::print);
+        StreamComparison.APPEND.forEach(appended::print);
         lines.peer("queue", APPENDED, queued, settings);
         lines.ratio(APPENDED, "queue", appended.of(mpreg), queued, 1);
     }
@@ -154,8 +154,8 @@ final class StreamRounds {
     /** Gives the streams enough messages for a replay, and warms up their readers. */
     void fill(int messages) throws Exception {
         lines.progress("filling the streams, and warming up their readers");
-        List<StreamSubject> paging = subjectsOf(Comparison.BY_PAGES);
-        for (StreamSubject subject : subjectsOf(Comparison.BY_GROUP)) {
+        List<StreamSubject> paging = subjectsOf(StreamComparison.BY_PAGES);
+        for (StreamSubject subject : subjectsOf(StreamComparison.BY_GROUP)) {
             subject.traffic().run(messages);
             long end = System.nanoTime() + (long) (warmUpSeconds(subject) * 0.5e9);
             do {
@@ -173,12 +173,14 @@ final class StreamRounds {
         Metric byPages = new Metric("page_replay_per_s");
         for (int round = 0; round < rounds; round++) {
             byGroup.round(
-                    subjectsOf(Comparison.BY_GROUP), subject -> subject.replayByGroup(messages));
+                    subjectsOf(StreamComparison.BY_GROUP),
+                    subject -> subject.replayByGroup(messages));
             byPages.round(
-                    subjectsOf(Comparison.BY_PAGES), subject -> subject.replayByPages(messages));
+                    subjectsOf(StreamComparison.BY_PAGES),
+                    subject -> subject.replayByPages(messages));
         }
-        Comparison.BY_GROUP.forEach(byGroup::print);
-        Comparison.BY_PAGES.forEach(byPages::print);
+        StreamComparison.BY_GROUP.forEach(byGroup::print);
+        StreamComparison.BY_PAGES.forEach(byPages::print);
     }
 
     /** Measures the live traffic with and without a replay of the same stream. */
@@ -189,7 +191,7 @@ final class StreamRounds {
         Metric share = new Metric("live_share");
         for (int round = 0; round < rounds; round++) {
             share.round(
-                    subjectsOf(Comparison.BY_PAGES),
+                    subjectsOf(StreamComparison.BY_PAGES),
                     subject -> {
                         alone.of(subject).add(subject.traffic().run(seconds));
                         awaitDisk();

@@ -7,7 +7,7 @@ import io.mpreg.engine.queue.spi.client.DeliveryIds;
 import io.mpreg.engine.queue.spi.client.LeaseSink;
 import io.mpreg.engine.queue.state.BlockHeads;
 import io.mpreg.engine.queue.state.Lease;
-import io.mpreg.engine.queue.state.Leases;
+import io.mpreg.engine.queue.state.StreamLeases;
 import io.mpreg.engine.queue.stream.LiveStream;
 import io.mpreg.wire.bin.BlockCodec;
 import io.mpreg.wire.bin.BlockWriter;
@@ -62,7 +62,7 @@ final class BlockLoader {
             ordinaryLoads--;
             return false;
         }
-        Optional<Leases.Offer> offer =
+        Optional<StreamLeases.Offer> offer =
                 shared.events.reportsSingly(live.topics())
                         ? Optional.empty()
                         : live.call(s -> s.streamFeeds().leases().offer(consumer));
@@ -77,7 +77,7 @@ final class BlockLoader {
         }
     }
 
-    private boolean deliver(LiveStream stream, Leases.Offer offer, BlockWriter out) {
+    private boolean deliver(LiveStream stream, StreamLeases.Offer offer, BlockWriter out) {
         Reading read = new Reading(offer, out);
         Optional<Lease> lease;
         try {
@@ -134,7 +134,7 @@ final class BlockLoader {
         private final BlockWriter out;
         private final long from;
 
-        Reading(Leases.Offer offer, BlockWriter out) {
+        Reading(StreamLeases.Offer offer, BlockWriter out) {
             this.out = out;
             this.from = offer.load().from();
             this.heads = new BlockHeads(offer.load().count());

@@ -4,7 +4,7 @@ import io.mpreg.engine.queue.spi.client.DeliveryIds;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.NodeLease;
 import io.mpreg.engine.queue.state.Lease;
-import io.mpreg.engine.queue.state.Leases;
+import io.mpreg.engine.queue.state.StreamLeases;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -54,7 +54,7 @@ record LocalLease(LocalConsumer consumer, Lease lease) implements NodeLease {
         Acknowledged done =
                 live.call(
                         state -> {
-                            Leases leases = state.streamFeeds().leases();
+                            StreamLeases leases = state.streamFeeds().leases();
                             return new Acknowledged(
                                     leases.acknowledge(lease, places, nanos),
                                     leases.hasBacklog(lease));
@@ -104,7 +104,7 @@ record LocalLease(LocalConsumer consumer, Lease lease) implements NodeLease {
         List<LocalDelivery> singles = new ArrayList<>(places.cardinality());
         consumer.live.run(
                 state -> {
-                    Leases leases = state.streamFeeds().leases();
+                    StreamLeases leases = state.streamFeeds().leases();
                     for (int at = places.nextSetBit(0); at >= 0; at = places.nextSetBit(at + 1)) {
                         if (leases.expand(lease, at) instanceof LocalDelivery single) {
                             singles.add(single);

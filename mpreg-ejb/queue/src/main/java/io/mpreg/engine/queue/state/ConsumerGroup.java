@@ -22,7 +22,7 @@ public final class ConsumerGroup {
     /** The consumers that skip nothing, have credit and wait for a message. */
     final ArrayDeque<ConsumerState> idle = new ArrayDeque<>(1);
 
-    /** The ordering keys that {@link Leases} hold, each with the offset of its message. */
+    /** The ordering keys that {@link StreamLeases} hold, each with the offset of its message. */
     final Map<String, Long> leasedKeys = new HashMap<>(0);
 
     /** The deliveries that {@link Crashes} has watched since the queue was taken over. */

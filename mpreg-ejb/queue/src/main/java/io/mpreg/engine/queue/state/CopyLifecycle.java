@@ -227,7 +227,7 @@ final class CopyLifecycle {
     @Nullable SubscriptionRules subscription;
 
     /** Null unless the queue is a stream. */
-    @Nullable Leases leases;
+    @Nullable StreamLeases leases;
 
     private final int queue;
     private boolean keepsDead;

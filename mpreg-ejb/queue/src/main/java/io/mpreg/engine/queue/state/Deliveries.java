@@ -32,7 +32,9 @@ public final class Deliveries {
     /** The pause after a rollback: none before the queue's own retries, then that of long ones. */
     public static final long ROLLBACK_PAUSE = -2;
 
-    /** The deliveries with copies, which lack those of {@link Leases}; see {@link #expanded}. */
+    /**
+     * The deliveries with copies, which lack those of {@link StreamLeases}; see {@link #expanded}.
+     */
     final AckTimeouts<DeliveryState> inFlight = new AckTimeouts<>();
 
     /** Null unless the deliveries have limits. */

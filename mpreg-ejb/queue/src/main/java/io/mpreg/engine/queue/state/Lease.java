@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The first deliveries of consecutive offsets to one consumer, as one object. A message has its
- * <i>place</i> in it, counted from 0. {@link Leases} has the rules. Guarded by the queue's lock;
- * what the public methods return does not change after the grant.
+ * <i>place</i> in it, counted from 0. {@link StreamLeases} has the rules. Guarded by the queue's
+ * lock; what the public methods return does not change after the grant.
  */
 public final class Lease {
 

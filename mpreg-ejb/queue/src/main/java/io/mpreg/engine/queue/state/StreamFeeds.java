@@ -35,7 +35,7 @@ public final class StreamFeeds {
     private final MessageIntake intake;
     private final QueueStep step;
     private final QueueCounters counters;
-    private final Leases leases;
+    private final StreamLeases leases;
     private long first;
     private int imports;
 
@@ -66,11 +66,11 @@ public final class StreamFeeds {
         this.intake = intake;
         this.step = step;
         this.counters = counters;
-        this.leases = new Leases(this, groups, deliveries, intake, step, counters);
+        this.leases = new StreamLeases(this, groups, deliveries, intake, step, counters);
         copies.leases = leases;
     }
 
-    public Leases leases() {
+    public StreamLeases leases() {
         return leases;
     }
 

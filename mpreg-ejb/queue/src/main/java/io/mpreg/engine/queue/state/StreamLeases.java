@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Guarded by the queue's lock.
  */
-public final class Leases {
+public final class StreamLeases {
 
     /** Fewer messages are not worth a read of their own. */
     private static final int MIN_MESSAGES = 4;
@@ -51,7 +51,7 @@ public final class Leases {
      */
     public record Offer(StreamFeeds.Load load, long epoch, long seenBelow) {}
 
-    Leases(
+    StreamLeases(
             StreamFeeds feeds,
             ConsumerGroups groups,
             Deliveries deliveries,
